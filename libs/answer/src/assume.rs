@@ -6,6 +6,7 @@ mod history;
 mod origin;
 mod trip;
 mod unread;
+mod zeros;
 
 use self::guesses::Guesses;
 use time::Date;
@@ -62,13 +63,30 @@ pub(crate) struct CarWithAssumptions {
     pub(crate) guesses: Vec<Fact>,
     /// The same car without these values; `None` if there are none.
     pub(crate) without_guesses: Option<Box<Self>>,
+    has_lost_zeros: bool,
+    /// The same car with the impossible zeros that it states; `None` if it has none. A no for it stands.
+    pub(crate) with_zeros: Option<Box<Self>>,
 }
 
-/// Adds the facts that a used car in China implies; stated facts stay unchanged.
+/// Adds the facts that a used car in China implies; stated facts stay unchanged, unless they are impossible.
 pub(crate) fn assume_facts(facts: &Facts, vin: VinFacts<'_>, today: Date) -> CarWithAssumptions {
-    let mut car = complete_facts(facts, vin, today, Guesses::Taken);
+    let as_stated = || CarWithAssumptions {
+        facts: facts.clone(),
+        ..CarWithAssumptions::default()
+    };
+    let complete = |guesses| {
+        let mut car = as_stated();
+        car.set_aside_impossible_zeros();
+        complete_facts(car, facts, vin, today, guesses)
+    };
+
+    let mut car = complete(Guesses::Taken);
     if !car.guesses.is_empty() {
-        car.without_guesses = Some(Box::new(complete_facts(
+        car.without_guesses = Some(Box::new(complete(Guesses::Doubted)));
+    }
+    if car.has_lost_zeros {
+        car.with_zeros = Some(Box::new(complete_facts(
+            as_stated(),
             facts,
             vin,
             today,
@@ -79,16 +97,12 @@ pub(crate) fn assume_facts(facts: &Facts, vin: VinFacts<'_>, today: Date) -> Car
 }
 
 fn complete_facts(
+    mut car: CarWithAssumptions,
     facts: &Facts,
     vin: VinFacts<'_>,
     today: Date,
     guesses: Guesses,
 ) -> CarWithAssumptions {
-    let mut car = CarWithAssumptions {
-        facts: facts.clone(),
-        ..CarWithAssumptions::default()
-    };
-
     car.add_data_quality_remarks(today);
     car.facts.derive_implied_facts();
     car.collect_unread_facts();
@@ -390,10 +404,12 @@ impl CarWithAssumptions {
 
         let mut car = is_open.then(|| self.clone())?;
         car.facts = PRIVATE_BUYER.apply_to(car.facts)?;
-        car.without_guesses = car
-            .without_guesses
-            .and_then(|cautious| cautious.with_private_importer(stated))
-            .map(Box::new);
+        for variant in [&mut car.without_guesses, &mut car.with_zeros] {
+            *variant = variant
+                .take()
+                .and_then(|variant| variant.with_private_importer(stated))
+                .map(Box::new);
+        }
         car.assumptions.retain(|fact| *fact != Fact::ImporterKind);
         Some(car)
     }

@@ -144,6 +144,13 @@ impl CarJudge<'_> {
         };
         adjust_to_stated_facts(&mut answer, car);
 
+        if answer.answer() != Answer::No
+            && let Some(stated) = &car.with_zeros
+            && let refusal = self.judge_market(pack, stated)
+            && refusal.answer() == Answer::No
+        {
+            return refusal;
+        }
         car.without_guesses
             .as_ref()
             .map(|car| self.judge_market(pack, car))

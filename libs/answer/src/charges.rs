@@ -1,6 +1,7 @@
 //! The charges of a car, and their summary for the short answer.
 
 pub(crate) mod aged_values;
+pub(crate) mod cases;
 pub(crate) mod disclaimer;
 pub(crate) mod facts;
 pub(crate) mod likely;

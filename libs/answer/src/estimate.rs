@@ -96,7 +96,12 @@ pub fn estimate_charges<'a>(
             is_importer_assumed: car.is_importer_assumed(),
         };
         let mut estimate = estimator.estimate_market(market);
-        estimate.price = price_car(&market.market, estimate.likely.as_ref(), estimator.inputs);
+        estimate.price = price_car(
+            &market.market,
+            estimate.likely.as_ref(),
+            estimate.likely_details.as_ref(),
+            estimator.inputs,
+        );
         estimate
             .notes
             .extend(warnings.iter().map(|warning| warning.what.clone()));

@@ -40,6 +40,7 @@ pub mod words;
 pub use assume::with_usual_trip;
 pub use cache::AnswerCache;
 pub use car::{CarJudge, judge_car};
+pub use charges::cases::describe_case;
 pub use charges::{
     PriceView, Pricing, Tariffs, basis_label, format_amount, format_figure, format_number,
     keep_first_data_warning, list_data_warnings, uses_old_rates,
@@ -57,10 +58,11 @@ pub use sentence::describe_rule;
 pub use summary::is_refused;
 pub use terminal::{
     Estimates, format_for_seller, format_for_terminal, format_message, format_with_explanation,
+    list_notes_for_seller, list_notes_on_row,
 };
 pub use tongguan_api::common::v1::{
-    Amount, Answer, Buyer, CarAnswer, ChargeSummary, CostStage, LandedPrice, MarketAnswer, Need,
-    Outlook, RuleNotice,
+    Amount, AmountCase, Answer, Buyer, CarAnswer, ChargeSummary, CostStage, LandedPrice,
+    MarketAnswer, Need, Outlook, RuleNotice,
 };
 pub use tongguan_api::destinations::v1::EstimateChargesResponse;
 pub use tongguan_language::{Language, UnknownLanguage};

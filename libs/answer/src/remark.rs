@@ -12,9 +12,9 @@ use crate::codes::{
     AGE_PENALTY, APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, BELOW_CHARGES, COMPANY_IMPORT,
     DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER,
     EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FORCED, FREIGHT_MARKET, FUTURE_REGISTRATION, HAS_LEFT,
-    HELPFUL_STANDING, IMPLIED_BY_REGISTRATION, LATE_LICENCE, LIKELY_MONTH, NO_EXPORT,
-    NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNCONFIRMED_FINDING,
-    UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
+    HELPFUL_STANDING, IMPLIED_BY_REGISTRATION, IMPOSSIBLE_ZERO, LATE_LICENCE, LIKELY_MONTH,
+    NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE,
+    UNCONFIRMED_FINDING, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
 use crate::{Language, words};
@@ -36,6 +36,11 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         UNREAD_COLUMN => text!(language, "answer-remark-unread-column", heading = value),
         UNREAD_FACT => describe_unread_fact(value, language).unwrap_or_default(),
         POWER_WITHOUT_UNIT => text!(language, "answer-remark-power-without-unit", power = value),
+        IMPOSSIBLE_ZERO => text!(
+            language,
+            "answer-remark-impossible-zero",
+            fact = words::find_fact_label(value, language).unwrap_or(value)
+        ),
         ASSESSED_VALUE_UNUSED => text!(language, "answer-remark-assessed-value-unused").to_owned(),
         PRIVATE_IMPORT => text!(language, "answer-remark-private-import").to_owned(),
         DUTY_PAID => text!(language, "answer-remark-duty-paid").to_owned(),

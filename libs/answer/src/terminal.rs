@@ -7,7 +7,10 @@ use tongguan_language::user_text::to_single_line;
 
 use crate::Language;
 use crate::charges::{format_estimate, is_implausible};
-use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
+use crate::codes::{
+    ASSESSED_VALUE_UNUSED, IMPOSSIBLE_ZERO, LEAVE_BY, NOT_REGISTERED, POWER_WITHOUT_UNIT,
+    TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
+};
 use crate::notice::reason_without_overdue_review;
 use crate::verdict::{Verdict, needs_only_usual_papers};
 use crate::view::{
@@ -15,6 +18,16 @@ use crate::view::{
     find_private_answer, list_caveats,
 };
 use crate::words::{join_need_texts, source_kind_name};
+
+/// Remarks on the seller's data, which the reader of a list explains in notes of its own.
+const READER_REMARKS: [&str; 4] = [
+    UNREAD_COLUMN,
+    UNREAD_FACT,
+    POWER_WITHOUT_UNIT,
+    VIN_PLACEHOLDER,
+];
+/// The other remarks on the seller's data.
+const DATA_REMARKS: [&str; 2] = [IMPOSSIBLE_ZERO, ASSESSED_VALUE_UNUSED];
 
 /// The charges of an answer, line by line.
 #[derive(Debug, Clone, Default)]
@@ -28,10 +41,9 @@ pub struct Estimates {
 /// A rendered answer as a seller can send it: a line for each market and for leaving China, then the assumptions.
 pub fn format_for_terminal(answer: &CarAnswer, language: Language) -> String {
     // The line about leaving China already says that the car is not registered, and each market has the warnings.
-    let remarks = answer
-        .remarks
-        .iter()
-        .filter(|remark| remark.code != NOT_REGISTERED && !is_implausible(remark));
+    let remarks = answer.remarks.iter().filter(|remark| {
+        remark.code != NOT_REGISTERED && !is_implausible(remark) && !is_for_seller(remark)
+    });
     let mut lines: Vec<String> = remarks.map(|remark| remark.what.clone()).collect();
 
     for market in answer.markets.iter().chain(&answer.leaving_china) {
@@ -49,6 +61,30 @@ pub fn format_for_terminal(answer: &CarAnswer, language: Language) -> String {
 
     lines.extend(describe_main_assumptions(answer, language));
     finish_with_caveats(lines, answer, language)
+}
+
+fn is_for_seller(remark: &Need) -> bool {
+    READER_REMARKS
+        .iter()
+        .chain(&DATA_REMARKS)
+        .any(|code| remark.code == *code)
+}
+
+/// The remarks that [`format_for_terminal`] leaves out, because only the seller can act on them.
+pub fn list_notes_for_seller(answer: &CarAnswer) -> impl Iterator<Item = &str> {
+    let remarks = answer.remarks.iter().filter(|remark| is_for_seller(remark));
+    remarks.map(|remark| remark.what.as_str())
+}
+
+/// The warnings about a car of a list that the reader's notes lack.
+pub fn list_notes_on_row(answer: &CarAnswer) -> impl Iterator<Item = &str> {
+    let is_new =
+        |remark: &&Need| is_implausible(remark) || DATA_REMARKS.contains(&remark.code.as_str());
+    answer
+        .remarks
+        .iter()
+        .filter(is_new)
+        .map(|remark| remark.what.as_str())
 }
 
 /// The answer to send, under the name of its car.

@@ -91,6 +91,14 @@ impl MarketView {
             .is_none_or(|private| private.verdict == self.main.verdict)
     }
 
+    /// True if a buyer has a figure for each side of a limit.
+    pub fn has_cases(&self) -> bool {
+        self.private
+            .iter()
+            .chain([&self.main])
+            .any(|buyer| !buyer.cases.is_empty())
+    }
+
     /// The verdict and the figure of each buyer.
     pub fn summary(&self) -> String {
         let language = self.language;
@@ -108,13 +116,25 @@ impl MarketView {
             && !private.figure.is_empty()
             && !company.figure.is_empty()
         {
-            return text!(
-                language,
-                "answer-with-both-charges",
-                verdict = verdict,
-                private = private.describe_figure(language),
-                company = company.describe_figure(language)
-            );
+            let [private, company] =
+                [private, company].map(|buyer| buyer.describe_figure(language));
+            return if self.has_cases() {
+                text!(
+                    language,
+                    "answer-with-both-cases",
+                    verdict = verdict,
+                    private = private,
+                    company = company
+                )
+            } else {
+                text!(
+                    language,
+                    "answer-with-both-charges",
+                    verdict = verdict,
+                    private = private,
+                    company = company
+                )
+            };
         }
 
         // After two equal verdicts, a single figure would seem to be for both buyers.

@@ -1,12 +1,14 @@
 //! The one figure of an estimate: its total under typical assumptions.
 
 mod assumption;
+mod cases;
 mod needed_facts;
 mod other_total;
 
 use rust_decimal::Decimal;
 
 pub use self::assumption::Assumption;
+pub use self::cases::{TotalCase, TotalCases};
 use self::other_total::OtherTotalSearch;
 pub use self::other_total::{Circumstance, OtherTotal};
 use crate::car::Car;

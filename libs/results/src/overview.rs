@@ -241,7 +241,12 @@ fn write_answer(
                 .find(|market| market.market == group.market)
             {
                 let view = MarketView::new(car, market, language);
-                let note = format!("{} {}", view.main.deadline, view.note());
+                // The columns of numbers have no room for cases.
+                let note = match view.note() {
+                    note if !view.has_cases() => format!("{} {note}", view.main.deadline),
+                    note if note.is_empty() => view.summary(),
+                    note => format!("{} · {note}", view.summary()),
+                };
                 sheet.write_string(row, column, sanitise_cell_text(note.trim()))?;
             }
             column += 1;

@@ -22,10 +22,7 @@ impl CarWithAssumptions {
     fn infer_drive_without_engine(&mut self, fuel: &str) {
         self.infer_silently_if_unknown(Fact::Fuel, |facts| facts.set_text(Fact::Fuel, fuel));
 
-        if let Some(power) = self
-            .known_range(Fact::MotorPowerKw)
-            .filter(|power| power.lo > 0)
-        {
+        if let Some(power) = self.known_range(Fact::MotorPowerKw) {
             self.infer_range_silently(Fact::PowerKw, power.lo, power.hi);
         }
     }

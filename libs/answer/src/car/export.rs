@@ -46,6 +46,13 @@ impl CarJudge<'_> {
         }
         adjust_to_stated_facts(&mut answer, car);
 
+        if answer.answer() != Answer::No
+            && let Some(with_zeros) = &mut car.with_zeros
+            && let refusal = self.judge_export(pack, with_zeros, stated)
+            && refusal.0.answer() == Answer::No
+        {
+            return refusal;
+        }
         car.without_guesses
             .as_mut()
             .map(|car| self.judge_export(pack, car, stated))

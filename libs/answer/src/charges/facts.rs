@@ -277,8 +277,7 @@ fn read_car(facts: &Facts, today: Date) -> Car {
             .map(|cc| Amount::between((*cc.start()).into(), (*cc.end()).into()))
             .or_else(|| read_number(facts, Fact::EngineCc)),
         power_kw: read_number(facts, Fact::PowerKw).or_else(|| read_power_without_unit(facts)),
-        // Sites write 0 for a value that they lack.
-        motor_power_kw: read_number(facts, Fact::MotorPowerKw).filter(|power| !power.low.is_zero()),
+        motor_power_kw: read_number(facts, Fact::MotorPowerKw),
         power_30min_kw: read_number(facts, Fact::Power30MinKw),
         battery_kwh: read_number(facts, Fact::BatteryKwh),
         seats: read_number(facts, Fact::Seats),

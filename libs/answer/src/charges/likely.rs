@@ -9,7 +9,9 @@ use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Pack};
 use tongguan_vocabulary::stored_text::split_named_value;
 
+use super::cases::{describe_cases, to_api_case};
 use super::facts::{ChargeInputs, read_freight_term, to_schema_fact};
+use super::plausibility::find_possible_values;
 use super::to_api_amount;
 use super::wording::{
     charge_label, format_figure, format_number, round_down_to_three_digits, round_to_three_digits,
@@ -39,9 +41,13 @@ pub(super) fn add_likely_total(
             return ask_for_facts(summary, &[Fact::ExchangeRates]);
         }
         Err(needed) => {
-            let facts: Vec<Fact> = needed.into_iter().map(to_schema_fact).collect();
+            let facts: Vec<Fact> = needed.iter().copied().map(to_schema_fact).collect();
             ask_for_facts(summary, &facts);
-            return add_lower_limit(summary, car, estimate, inputs);
+            add_lower_limit(summary, car, estimate, inputs);
+            if let [fact] = needed[..] {
+                add_cases(summary, tariff, car, estimate, fact, inputs);
+            }
+            return;
         }
     };
 
@@ -58,15 +64,6 @@ pub(super) fn add_likely_total(
         .dominant_line
         .filter(|line| !EXPECTED_CHARGES.contains(&line.id) && estimate.lines.len() > 1);
 
-    let lacks_currency =
-        inputs.facts.is_known(Fact::Price) && !inputs.facts.is_known(Fact::Currency);
-    let assumed_currency = lacks_currency.then(|| format!("{} = CNY", Fact::Currency.name()));
-
-    // A listing does not say to which port its freight is paid.
-    let assumed_port = read_freight_term(inputs.facts)
-        .filter(|_| inputs.reads_sale_price())
-        .map(|term| format!("{} = {}", Fact::Incoterm.name(), term.code()));
-
     summary.likely = Some(to_money(likely.amount));
     summary.likely_details = Some(LikelyDetails {
         in_cny: in_yuan.map(|yuan| {
@@ -75,13 +72,7 @@ pub(super) fn add_likely_total(
                 Some(Currency::CNY),
             )
         }),
-        assumed: likely
-            .assumptions
-            .into_iter()
-            .map(encode_assumption)
-            .chain(assumed_currency)
-            .chain(assumed_port)
-            .collect(),
+        assumed: encode_assumptions(likely.assumptions, inputs),
         other: likely.other.map(|other| to_money(other.amount)),
         other_if: likely
             .other
@@ -94,14 +85,73 @@ pub(super) fn add_likely_total(
                 .high
                 .map(|high| to_money(high.min(likely.amount))),
         }),
-        excluded: estimate
-            .outside_total
-            .iter()
-            .map(|line| line.id.to_owned())
-            .collect(),
+        excluded: list_excluded_charges(estimate),
         ..LikelyDetails::default()
     });
     add_day_of_yuan_rate(summary, estimate, inputs);
+}
+
+/// Adds the charges on each side of the limits of the only fact that is missing.
+fn add_cases(
+    summary: &mut ChargeSummary,
+    tariff: &Tariff,
+    car: &Car,
+    estimate: &Estimate<'_>,
+    fact: CarFact,
+    inputs: &ChargeInputs<'_>,
+) {
+    let found = find_possible_values(inputs.facts, car, fact)
+        .and_then(|possible| tariff.find_total_cases(car, &inputs.rates, estimate, fact, possible));
+    let (Some(found), Some(details)) = (found, &mut summary.likely_details) else {
+        return;
+    };
+
+    let cases: Vec<_> = found
+        .cases
+        .iter()
+        .map(|case| to_api_case(case, to_schema_fact(fact), estimate.currency, inputs))
+        .collect();
+    // A small rise vanishes when the figures are rounded.
+    if cases
+        .windows(2)
+        .any(|pair| pair[0].amount == pair[1].amount)
+    {
+        return;
+    }
+
+    details.cases = cases;
+    details
+        .assumed
+        .extend(encode_assumptions(found.assumptions, inputs));
+    details.excluded = list_excluded_charges(estimate);
+    add_day_of_yuan_rate(summary, estimate, inputs);
+}
+
+fn list_excluded_charges(estimate: &Estimate<'_>) -> Vec<String> {
+    estimate
+        .outside_total
+        .iter()
+        .map(|line| line.id.to_owned())
+        .collect()
+}
+
+/// The codes of the tariff's assumptions, and of those about the price.
+fn encode_assumptions(assumptions: Vec<Assumption>, inputs: &ChargeInputs<'_>) -> Vec<String> {
+    let lacks_currency =
+        inputs.facts.is_known(Fact::Price) && !inputs.facts.is_known(Fact::Currency);
+    let assumed_currency = lacks_currency.then(|| format!("{} = CNY", Fact::Currency.name()));
+
+    // A listing does not say to which port its freight is paid.
+    let assumed_port = read_freight_term(inputs.facts)
+        .filter(|_| inputs.reads_sale_price())
+        .map(|term| format!("{} = {}", Fact::Incoterm.name(), term.code()));
+
+    assumptions
+        .into_iter()
+        .map(encode_assumption)
+        .chain(assumed_currency)
+        .chain(assumed_port)
+        .collect()
 }
 
 /// Adds the least that is due to a summary that asks for facts.
@@ -214,10 +264,13 @@ fn encode_assumption(assumption: Assumption) -> String {
         Assumption::Manufactured(day) => format!("{name} = {day}"),
         Assumption::EngineCc(number)
         | Assumption::Power30MinKw(number)
+        | Assumption::PowerKw(number)
+        | Assumption::MotorPowerKw(number)
         | Assumption::EuroClass(number)
         | Assumption::FreightDollars(number) => {
             format!("{name} = {}", number.round_dp(1).normalize())
         }
+        Assumption::Power30MinPercent(percent) => format!("{name} = {percent}%"),
         Assumption::DearerCase(_) => format!("{name} = {DEARER}"),
     }
 }
@@ -244,7 +297,9 @@ pub(crate) fn render_likely_details(
     }
 
     let separator = text!(language, "charges-list-separator");
-    details.text = if !details.needs.is_empty() {
+    details.text = if let Some(cases) = describe_cases(&details.cases, language) {
+        cases
+    } else if !details.needs.is_empty() {
         let facts: Vec<_> = details
             .needs
             .iter()
@@ -299,7 +354,10 @@ fn describe_assumption(code: &str, language: Language) -> Option<String> {
         Fact::Currency => text!(language, "charges-assumed-currency", currency = value),
         Fact::Incoterm => text!(language, "charges-assumed-freight-paid", term = value),
         Fact::EngineCc => text!(language, "charges-assumed-engine", cc = number()),
-        Fact::Power30MinKw => text!(language, "charges-assumed-power", kw = number()),
+        Fact::Power30MinKw => match value.strip_suffix('%') {
+            Some(percent) => text!(language, "charges-assumed-power-share", percent = percent),
+            None => text!(language, "charges-assumed-power", kw = number()),
+        },
         Fact::EmissionEuro => text!(language, "charges-assumed-euro-class", class = value),
         Fact::CustomsValue => text!(language, "charges-assumed-invoice-or-more").to_owned(),
         Fact::Freight => text!(language, "charges-assumed-freight", dollars = number()),

@@ -1,10 +1,10 @@
-//! Checks the facts behind the figures against each other. It only warns: a stated value is used as it stands.
+//! Checks the facts behind the figures against each other. It only warns: an unlikely value is used as it stands.
 //!
 //! The limits lie beyond series cars, so that they catch a slipped digit or a wrong unit, and no ordinary car.
 
 use tongguan_api::common::v1::{CarAnswer, Need};
 use tongguan_charges::{
-    Amount, BodyKind, Currency, Decimal, Incoterm, Money, UNUSUAL_PRICE_FACTOR,
+    Amount, BodyKind, Car, CarFact, Currency, Decimal, Incoterm, Money, UNUSUAL_PRICE_FACTOR,
 };
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts};
@@ -84,7 +84,7 @@ pub(crate) fn is_implausible(remark: &Need) -> bool {
     remark.code.starts_with(CODE_PREFIX) || remark.code.starts_with(FUTURE_REGISTRATION)
 }
 
-/// Sites write 0 for a value that they lack.
+/// A vehicle without an engine has a displacement of 0.
 fn read_positive(facts: &Facts, fact: Fact) -> Option<Amount> {
     read_number(facts, fact).filter(|amount| !amount.low.is_zero())
 }
@@ -102,6 +102,97 @@ fn is_light(facts: &Facts) -> bool {
     matches!(facts.word(Fact::Category), Some("M1" | "N1"))
 }
 
+/// A hybrid's power may be that of its engine, its motors or both.
+fn has_only_engine(facts: &Facts) -> bool {
+    matches!(facts.word(Fact::Powertrain), Some("ICE" | "MHEV"))
+}
+
+fn find_usual_cc(facts: &Facts) -> (Decimal, Decimal) {
+    let (min, max) = match facts.word(Fact::Powertrain) {
+        Some("BEV" | "FCEV") => (0, 0),
+        Some("PHEV" | "EREV") if is_light(facts) => (500, 4_500),
+        _ if is_light(facts) => (500, 8_500),
+        _ => (40, 20_000),
+    };
+    (min.into(), max.into())
+}
+
+fn find_usual_kw(facts: &Facts) -> (Decimal, Decimal) {
+    let min = if is_light(facts) { 10 } else { 1 };
+    let max = if has_only_engine(facts) { 750 } else { 1_200 };
+    (min.into(), max.into())
+}
+
+fn find_usual_kw_per_cc(facts: &Facts) -> (Decimal, Decimal) {
+    let min_per_litre = if is_light(facts) { 17 } else { 10 };
+    let max_per_litre = match (has_only_engine(facts), facts.word(Fact::Category)) {
+        (false, _) if facts.word(Fact::Powertrain) == Some("HEV") => 250,
+        (false, _) => 600,
+        (true, Some("N2" | "N3" | "M3")) => 90,
+        (true, _) => 180,
+    };
+    (
+        Decimal::new(min_per_litre, 3),
+        Decimal::new(max_per_litre, 3),
+    )
+}
+
+fn find_usual_kw_of_engine(facts: &Facts, cc: Amount) -> (Decimal, Decimal) {
+    let (min, max) = find_usual_kw_per_cc(facts);
+    (cc.low * min, cc.high.unwrap_or(cc.low) * max)
+}
+
+/// The values of a missing size that the car's other facts allow.
+pub(super) fn find_possible_values(facts: &Facts, car: &Car, fact: CarFact) -> Option<Amount> {
+    const MAX_SMALL_CC: i64 = 1_000;
+    const MAX_KW_OF_SMALL_ENGINE: i64 = 110;
+
+    let (usual, fitting) = match fact {
+        CarFact::PowerKw if car.power_kw.is_some() => return car.power_kw,
+        CarFact::EngineCc if car.engine_cc.is_some() => return car.engine_cc,
+        CarFact::PowerKw => {
+            let cc = read_positive(facts, Fact::EngineCc);
+            (
+                find_usual_kw(facts),
+                cc.map(|cc| find_usual_kw_of_engine(facts, cc)),
+            )
+        }
+        CarFact::EngineCc => {
+            let (min, max) = find_usual_kw_per_cc(facts);
+            let fitting = car
+                .power_kw
+                .map(|kw| (kw.low / max, kw.high.unwrap_or(kw.low) / min));
+            (find_usual_cc(facts), fitting)
+        }
+        CarFact::MotorPowerKw => (find_usual_kw(facts), None),
+        _ => return None,
+    };
+
+    let mut fitting = fitting.unwrap_or(usual);
+    // Only larger engines reach the highest power per litre.
+    if has_only_engine(facts) {
+        let is_small = car
+            .engine_cc
+            .is_some_and(|cc| cc.low <= MAX_SMALL_CC.into());
+        let is_strong = car
+            .power_kw
+            .is_some_and(|kw| kw.low > MAX_KW_OF_SMALL_ENGINE.into());
+        match fact {
+            CarFact::PowerKw if is_small => {
+                fitting.1 = fitting.1.min(MAX_KW_OF_SMALL_ENGINE.into());
+            }
+            CarFact::EngineCc if is_strong => fitting.0 = fitting.0.max((MAX_SMALL_CC + 1).into()),
+            _ => {}
+        }
+    }
+
+    let (low, high) = (
+        usual.0.max(fitting.0).floor(),
+        usual.1.min(fitting.1).ceil(),
+    );
+    (low < high).then(|| Amount::between(low, high))
+}
+
 fn check_displacement(facts: &Facts) -> Option<Need> {
     let cc = read_positive(facts, Fact::EngineCc)?;
 
@@ -116,22 +207,16 @@ fn check_displacement(facts: &Facts) -> Option<Need> {
         ));
     }
 
-    let (min, max) = match facts.word(Fact::Powertrain) {
-        Some("BEV" | "FCEV") => (0, 0),
-        _ if is_light(facts) => (500, 8_500),
-        _ => (40, 20_000),
-    };
+    let (min, max) = find_usual_cc(facts);
     is_outside(cc, min, max).then(|| remark_with_value(DISPLACEMENT, &cc.low.to_string()))
 }
 
 fn check_power(facts: &Facts) -> Option<Need> {
     let kw = read_positive(facts, Fact::PowerKw).or_else(|| read_power_without_unit(facts))?;
     let stated = kw.low.round_dp(1);
-    // A hybrid's power may be that of its engine, its motors or both.
-    let has_only_engine = matches!(facts.word(Fact::Powertrain), Some("ICE" | "MHEV"));
 
     if let Some(title) = read_positive(facts, Fact::TitlePowerKw)
-        && has_only_engine
+        && has_only_engine(facts)
         && differs_by(Decimal::new(125, 2), kw, title.low)
     {
         return Some(remark_with_value(
@@ -140,27 +225,14 @@ fn check_power(facts: &Facts) -> Option<Need> {
         ));
     }
 
-    if let Some(cc) = read_positive(facts, Fact::EngineCc) {
-        let min_kw_per_litre = if is_light(facts) { 17 } else { 10 };
-        let max_kw_per_litre = match (has_only_engine, facts.word(Fact::Category)) {
-            (false, _) if facts.word(Fact::Powertrain) == Some("HEV") => 250,
-            (false, _) => 600,
-            (true, Some("N2" | "N3" | "M3")) => 90,
-            (true, _) => 180,
-        };
-        let to_kw =
-            |cc: Decimal, per_litre: i32| cc * Decimal::from(per_litre) / Decimal::ONE_THOUSAND;
-        if is_outside(
-            kw,
-            to_kw(cc.low, min_kw_per_litre),
-            to_kw(cc.high.unwrap_or(cc.low), max_kw_per_litre),
-        ) {
-            return Some(remark_with_value(ENGINE, &format!("{stated} {}", cc.low)));
-        }
+    if let Some(cc) = read_positive(facts, Fact::EngineCc)
+        && let (min_kw, max_kw) = find_usual_kw_of_engine(facts, cc)
+        && is_outside(kw, min_kw, max_kw)
+    {
+        return Some(remark_with_value(ENGINE, &format!("{stated} {}", cc.low)));
     }
 
-    let min_kw = if is_light(facts) { 10 } else { 1 };
-    let max_kw = if has_only_engine { 750 } else { 1_200 };
+    let (min_kw, max_kw) = find_usual_kw(facts);
     is_outside(kw, min_kw, max_kw).then(|| remark_with_value(POWER, &stated.to_string()))
 }
 

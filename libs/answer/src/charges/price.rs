@@ -1,13 +1,16 @@
 //! The price of a car by the seller's cost sheet, in the API.
 
 use time::Date;
-use tongguan_api::common::v1::{self as api, LandedPrice, Need, PriceGap, SellerCosts};
+use tongguan_api::common::v1::{
+    self as api, AmountCase, LandedPrice, LikelyDetails, Need, PriceGap, SellerCosts,
+};
 use tongguan_charges::{
     Amount, CostSheet, CostStage, Currency, Incoterm, Money, Offer, PriceError, PricedLine,
     RateTable, Route,
 };
 use tongguan_rules::Fact;
 
+use super::cases::round_amount_of_case;
 use super::facts::{ChargeInputs, read_freight_term};
 use super::offered_car::read_offered_car;
 use super::{parse_money, to_api_amount};
@@ -129,6 +132,7 @@ pub(crate) fn list_incoterm_remarks(
 pub(crate) fn price_car(
     market: &str,
     likely_charges: Option<&api::Amount>,
+    details: Option<&LikelyDetails>,
     inputs: &ChargeInputs<'_>,
 ) -> Option<LandedPrice> {
     let pricing = inputs.pricing?;
@@ -140,6 +144,9 @@ pub(crate) fn price_car(
 
     let added = pricing.make_offer(market, inputs).and_then(|offer| {
         add_offer(&mut price, &offer, pricing.view, inputs.today);
+        if let Some(details) = details {
+            add_landed_cases(&mut price, &offer, &details.cases, inputs);
+        }
         add_delivery(&mut price, &offer, likely_charges, inputs)
     });
     match added {
@@ -205,6 +212,35 @@ fn add_delivery(
     add_lines(price, offer, &delivery.lines);
     set_rates_day(price, delivery.rates_day, inputs.today);
     Ok(())
+}
+
+/// A DDP price contains the charges, so it has no cases.
+fn add_landed_cases(
+    price: &mut LandedPrice,
+    offer: &Offer<'_>,
+    cases: &[AmountCase],
+    inputs: &ChargeInputs<'_>,
+) {
+    let Some(cif) = offer.cif().filter(|_| offer.term != Incoterm::Ddp) else {
+        return;
+    };
+
+    for case in cases {
+        let charges = case.amount.as_ref();
+        let delivery = charges
+            .and_then(parse_money)
+            .and_then(|money| offer.deliver(cif, money, &inputs.rates).ok());
+        let Some((charges, delivery)) = charges.zip(delivery) else {
+            return price.landed_cases.clear();
+        };
+
+        price.landed_cases.push(AmountCase {
+            amount: Some(round_amount_of_case(delivery.landed, charges.at_least)),
+            in_cny: None,
+            ..case.clone()
+        });
+        set_rates_day(price, delivery.rates_day, inputs.today);
+    }
 }
 
 fn add_lines(price: &mut LandedPrice, offer: &Offer<'_>, lines: &[PricedLine<'_>]) {

@@ -6,6 +6,7 @@ use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, decide, decide_rules};
 
 use super::aged_values::list_ageing_remarks;
+use super::cases::describe_cases;
 use super::facts::{ChargeInputs, to_schema_fact};
 use super::likely::{add_likely_total, ask_for_facts, render_likely_details};
 use super::price::{list_incoterm_remarks, price_car};
@@ -56,7 +57,11 @@ pub(crate) fn add_charge_summary(
         .charges
         .as_ref()
         .and_then(|charges| charges.likely.as_ref());
-    answer.price = price_car(&market.market, likely, inputs).map(Box::new);
+    let details = answer
+        .charges
+        .as_ref()
+        .and_then(|charges| charges.likely_details.as_ref());
+    answer.price = price_car(&market.market, likely, details, inputs).map(Box::new);
     answer
         .remarks
         .extend(list_incoterm_remarks(&market.market, likely, inputs));
@@ -235,6 +240,9 @@ pub(crate) fn render_summary(
             fact = crate::words::fact_label(fact, language)
         ));
     }
+
+    let details = summary.likely_details.as_ref();
+    parts.extend(details.and_then(|details| describe_cases(&details.cases, language)));
 
     summary.text = parts.join(text!(language, "charges-part-separator"));
 

@@ -1,16 +1,17 @@
 //! One market's answer for one kind of buyer: the verdict, one figure, and notes about this car.
 
-use tongguan_api::common::v1::{CarAnswer, ChargeSummary, MarketAnswer};
+use tongguan_api::common::v1::{AmountCase, CarAnswer, ChargeSummary, MarketAnswer};
 use tongguan_charges::Decimal;
 use tongguan_language::{Language, text};
 use tongguan_vocabulary::CN_EXPORT;
 
 use super::reason::describe_reason;
+use crate::charges::cases::describe_cases;
 use crate::charges::{format_amount, format_figure, list_data_warnings};
 use crate::codes::{
-    AGE_PENALTY, APPLY_BY, APPLY_FROM, BELOW_CHARGES, COMPANY_IMPORT, DEPARTS_TOO_LATE,
-    DRAFT_VALUE, DUTY_PAID, EARLY_ARRIVAL, FREIGHT_MARKET, LATE_LICENCE, OUTDATED_VALUE,
-    RELIEF_ENDED, UNCONFIRMED_FINDING,
+    AGE_PENALTY, APPLY_BY, APPLY_FROM, BELOW_CHARGES, CHECK_COLUMN, COMPANY_IMPORT,
+    DEPARTS_TOO_LATE, DRAFT_VALUE, DUTY_PAID, EARLY_ARRIVAL, FREIGHT_MARKET, LATE_LICENCE,
+    OUTDATED_VALUE, RELIEF_ENDED, UNCONFIRMED_FINDING,
 };
 use crate::verdict::Verdict;
 
@@ -46,6 +47,8 @@ pub struct BuyerView {
     pub figure_in_yuan: String,
     /// The same in yuan, as a number.
     pub yuan: Option<Decimal>,
+    /// The figures on each side of a limit, if one missing fact decides them. They are shown instead of `figure`.
+    pub cases: Vec<AmountCase>,
     /// True if charges are due, and no fact would give them a figure.
     is_unestimated: bool,
     /// True if some of the months that a vague date allows give a better verdict.
@@ -81,7 +84,7 @@ impl BuyerView {
 
         let mut quoted_remarks = Vec::new();
         let reason = describe_reason(car, market, language, &mut quoted_remarks);
-        let mut notes = vec![reason.clone()];
+        let mut notes = vec![hide_column_from_buyer(&reason, market, language)];
         if market.market != CN_EXPORT && !verdict.is_refusal() {
             notes.extend(list_unconfirmed_findings(car));
             notes.extend(list_data_warnings(car).map(str::to_owned));
@@ -109,9 +112,14 @@ impl BuyerView {
         );
         notes.retain(|note| !note.is_empty());
 
-        let lower_limit = details
-            .and_then(|details| details.lower_limit.as_ref())
-            .filter(|_| !is_unpriced);
+        let priced_details = details.filter(|_| !is_unpriced);
+        let cases = priced_details.map_or(&[][..], |details| &details.cases);
+        let lower_limit = priced_details.and_then(|details| {
+            details
+                .lower_limit
+                .as_ref()
+                .or(cases.first().and_then(|case| case.amount.as_ref()))
+        });
         let (figure, in_yuan) = match lower_limit {
             Some(limit) => (
                 Some(format_figure(limit, language)),
@@ -140,6 +148,7 @@ impl BuyerView {
                 .map(|yuan| format_figure(yuan, language))
                 .unwrap_or_default(),
             yuan: in_yuan.and_then(|yuan| yuan.value.parse().ok()),
+            cases: cases.to_vec(),
             is_unestimated,
             depends_on_age: market.better_months.is_some() && !verdict.is_refusal(),
             may_jump: details.is_some_and(|details| details.other.is_some()),
@@ -200,6 +209,10 @@ impl BuyerView {
     }
 
     pub(super) fn describe_figure(&self, language: Language) -> String {
+        if let Some(cases) = describe_cases(&self.cases, language) {
+            return cases;
+        }
+
         let figure = if self.is_lower_limit {
             text!(language, "charges-at-least", amount = &self.figure)
         } else {
@@ -214,6 +227,21 @@ impl BuyerView {
             step = figure,
             details = &self.figure_in_yuan
         )
+    }
+}
+
+/// Only the seller has the file, so a buyer learns of the doubt without its column.
+fn hide_column_from_buyer(reason: &str, market: &MarketAnswer, language: Language) -> String {
+    match market
+        .needs
+        .iter()
+        .find(|need| need.code == CHECK_COLUMN && !need.what.is_empty())
+    {
+        Some(step) => reason.replace(
+            &step.what,
+            text!(language, "answer-reason-history-unconfirmed"),
+        ),
+        None => reason.to_owned(),
     }
 }
 
@@ -241,6 +269,7 @@ fn describe_figure(charges: &ChargeSummary, language: Language) -> Option<String
 
 fn list_charge_notes(charges: &ChargeSummary, language: Language) -> Vec<String> {
     let mut notes = match &charges.likely_details {
+        Some(details) if !details.cases.is_empty() => Vec::new(),
         Some(details) if details.other.is_some() || !details.needs.is_empty() => {
             vec![details.text.as_str()]
         }

@@ -7,6 +7,7 @@ use tongguan_charges::Incoterm;
 use tongguan_language::{Language, text};
 
 use super::find_private_answer;
+use crate::charges::cases::describe_cases;
 use crate::charges::{format_amount, format_figure};
 use crate::dates::format_day;
 use crate::verdict::Verdict;
@@ -88,7 +89,7 @@ pub fn describe_price(car: &CarAnswer, market: &MarketAnswer, language: Language
                 price.destination_costs.as_ref(),
                 CostStage::Destination,
             ),
-            describe_landed(price, language).or_else(|| describe_price_gap(price, language)),
+            describe_landed(price, language),
             describe_price_terms(price, language),
         ]
     })
@@ -184,18 +185,32 @@ fn name_freight(price: &LandedPrice, language: Language) -> &'static str {
 }
 
 fn describe_landed(price: &LandedPrice, language: Language) -> Option<String> {
-    let figure = format_figure(price.landed.as_ref()?, language);
+    let Some(landed) = &price.landed else {
+        return describe_price_gap(price, language);
+    };
+
+    let about = text!(
+        language,
+        "answer-about",
+        figure = format_figure(landed, language)
+    );
+    Some(label_landed(price, &about, language))
+}
+
+fn label_landed(price: &LandedPrice, amounts: &str, language: Language) -> String {
     let label = match price.door_place.as_str() {
         "" => text!(language, "costs-landed").to_owned(),
         place => text!(language, "costs-landed-at", place = place),
     };
-
-    let about = text!(language, "answer-about", figure = figure);
-    Some(label_text(&label, &about, language))
+    label_text(&label, amounts, language)
 }
 
-/// Why a car has no landed price; `None` if it has one.
+/// What stands in the place of a landed price: its cases, or why there is none. `None` if the car has one.
 pub fn describe_price_gap(price: &LandedPrice, language: Language) -> Option<String> {
+    if let Some(cases) = describe_cases(&price.landed_cases, language) {
+        return Some(label_landed(price, &cases, language));
+    }
+
     Some(match price.gap() {
         PriceGap::Unspecified => return None,
         PriceGap::Route => text!(language, "costs-gap-route").to_owned(),

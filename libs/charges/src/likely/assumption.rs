@@ -23,6 +23,12 @@ pub enum Assumption {
     EngineCc(Decimal),
     /// The 30-minute power in kW.
     Power30MinKw(Decimal),
+    /// The 30-minute power in percent of a peak power that is unknown.
+    Power30MinPercent(Decimal),
+    /// The peak power in kW. It has no typical value, and is only tried.
+    PowerKw(Decimal),
+    /// The peak power of a hybrid's motors in kW, which is likewise only tried.
+    MotorPowerKw(Decimal),
     /// The number of the Euro emission class.
     EuroClass(Decimal),
     /// Freight and insurance in US dollars.
@@ -81,7 +87,10 @@ impl Assumption {
             Self::FreightDollars(_) => {
                 [Decimal::ZERO, MAX_FREIGHT_DOLLARS.into()].map(Self::FreightDollars)
             }
-            Self::DearerCase(_) => return None,
+            Self::Power30MinPercent(_)
+            | Self::PowerKw(_)
+            | Self::MotorPowerKw(_)
+            | Self::DearerCase(_) => return None,
         })
     }
 
@@ -96,12 +105,30 @@ impl Assumption {
         Some(Self::Power30MinKw(peak * Decimal::new(percent, 2)))
     }
 
+    /// The same assumption for any peak power.
+    pub(super) fn without_peak_power(self) -> Self {
+        match self {
+            Self::Power30MinKw(_) => Self::Power30MinPercent(TYPICAL_30_MINUTE_PERCENT.into()),
+            other => other,
+        }
+    }
+
+    /// The number of a displacement or a power.
+    pub(super) fn size(self) -> Option<Decimal> {
+        match self {
+            Self::EngineCc(size) | Self::PowerKw(size) | Self::MotorPowerKw(size) => Some(size),
+            _ => None,
+        }
+    }
+
     /// The fact that the assumption is about; `None` for sources that differ.
     pub fn fact(self) -> Option<CarFact> {
         match self {
             Self::Manufactured(_) => Some(CarFact::Manufactured),
             Self::EngineCc(_) => Some(CarFact::EngineCc),
-            Self::Power30MinKw(_) => Some(CarFact::Power30MinKw),
+            Self::Power30MinKw(_) | Self::Power30MinPercent(_) => Some(CarFact::Power30MinKw),
+            Self::PowerKw(_) => Some(CarFact::PowerKw),
+            Self::MotorPowerKw(_) => Some(CarFact::MotorPowerKw),
             Self::EuroClass(_) => Some(CarFact::EuroClass),
             Self::FreightDollars(_) => Some(CarFact::Freight),
             Self::DearerCase(fact) => fact,
@@ -120,7 +147,9 @@ impl Assumption {
                     currency: Currency::USD,
                 });
             }
-            Self::DearerCase(_) => {}
+            Self::PowerKw(kw) => car.power_kw = Some(Amount::exactly(kw)),
+            Self::MotorPowerKw(kw) => car.motor_power_kw = Some(Amount::exactly(kw)),
+            Self::Power30MinPercent(_) | Self::DearerCase(_) => {}
         }
     }
 }

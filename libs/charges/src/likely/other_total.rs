@@ -152,7 +152,7 @@ impl OtherTotalSearch<'_, '_> {
     }
 
     /// Finds the nearest value, to so many decimals, at which the total jumps. Without a jump, the total at `far`.
-    fn bisect(
+    pub(super) fn bisect(
         &self,
         assume: fn(Decimal) -> Assumption,
         mut near: Decimal,

@@ -42,7 +42,7 @@ fn stated_30_minute_power_beats_the_peak_power() {
 }
 
 #[test]
-fn hybrid_without_the_power_of_its_motors_gets_a_lower_limit_and_is_asked_for_it() {
+fn hybrid_without_the_power_of_its_motors_gets_a_figure_on_each_side_of_their_limit() {
     for power in [None, Some(0)] {
         let russia = answer_hybrid(
             "RU",
@@ -53,7 +53,8 @@ fn hybrid_without_the_power_of_its_motors_gets_a_lower_limit_and_is_asked_for_it
         assert_eq!(russia.charges.unwrap().likely, None);
         assert_eq!(
             russia.line,
-            "Russia: may go · import charges at least 555,000 RUB (55,500 CNY) · the charges depend on: peak power of the electric motors (kW)"
+            "Russia: may go · import charges about 555,000 RUB (55,500 CNY) up to 81 kW of electric power, \
+             from 2 million RUB (200,000 CNY) above 81 kW of electric power"
         );
     }
 }

@@ -9,6 +9,7 @@ mod admission;
 mod api;
 mod bad_input;
 mod cached_answers;
+mod charge_cases;
 mod charge_summaries;
 mod charges;
 mod claims;

@@ -216,7 +216,7 @@ fn missing_part_gives_no_landed_price_and_is_named() {
         (
             with_freight,
             "RU",
-            &json!({ "vehicle.power_hp": null }),
+            &json!({ "vehicle.power_hp": null, "vehicle.engine_cc": null }),
             PriceGap::Charges,
             true,
         ),
@@ -551,4 +551,33 @@ fn price_keeps_the_three_decimals_of_its_currency() {
 
     let costs = format_for_seller(&answer, Language::English);
     assert!(costs.contains("3,100.375 KWD"), "{costs}");
+}
+
+#[test]
+fn car_without_its_power_gets_a_price_to_the_door_on_each_side_of_the_limit() {
+    let sheet = "Market,Item,Stage,Amount,Currency\nRU,margin,China,0,CNY\nRU,rail,freight,10000,CNY\nRU,broker,destination,50000,RUB";
+    let price_with = |hp: Value| {
+        let car = json!({ "vehicle.power_hp": hp, "importer.kind": "individual" });
+        price_saloon(sheet, PriceView::Buyer, &["RU"], &car)
+    };
+
+    let answer = price_with(Value::Null);
+
+    // 920,035 for the car at the border, 50,000 for the broker, and charges of 546,614 or of at least 2 million.
+    assert_eq!(
+        first_price(&price_with(json!(150)))
+            .landed
+            .as_ref()
+            .unwrap()
+            .value,
+        "1516649"
+    );
+    assert_eq!(first_price(&answer).gap(), PriceGap::Charges);
+    let text = format_for_terminal(&answer, Language::English);
+    assert!(
+        text.contains(
+            "to the door: about 1.52 million RUB up to 160 hp, from 2.97 million RUB above 160 hp"
+        ),
+        "{text}"
+    );
 }

@@ -13,6 +13,7 @@ cli-check-figures = Figures: likely import charges in thousands of CNY.
 cli-check-both-buyers = Two answers: private buyer / company.
 cli-check-may-jump = * One unknown fact can change this figure much: see --all.
 cli-check-lower-limit = ≥ At least this much; --all names the missing fact.
+cli-check-cases = | separates the figures below and above a limit of that fact, such as 160 hp.
 cli-check-company-counts = Counts and --sort assume a company. For private buyers, add: --default importer_kind=individual
 cli-check-heading-answer = answer
 cli-check-heading-line = line

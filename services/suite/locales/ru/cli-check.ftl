@@ -13,6 +13,7 @@ cli-check-figures = Числа — вероятные платежи при вв
 cli-check-both-buyers = Два ответа: физлицо / компания.
 cli-check-may-jump = * Одно неизвестное обстоятельство может сильно изменить сумму: см. --all.
 cli-check-lower-limit = ≥ Не меньше этой суммы; каких данных не хватает, покажет --all.
+cli-check-cases = Знак | разделяет суммы ниже и выше порога, например 160 л. с.
 cli-check-company-counts = Подсчёт и --sort исходят из ввоза компанией. Для физлиц добавьте: --default importer_kind=individual
 cli-check-heading-answer = ответ
 cli-check-heading-line = стр.

@@ -13,6 +13,7 @@ cli-check-figures = 数字为预计进口税费，单位：千元人民币。
 cli-check-both-buyers = 两个结果依次为：个人买家 / 企业买家。
 cli-check-may-jump = * 某项未知信息可能使该数字大幅变化，详见 --all。
 cli-check-lower-limit = ≥ 表示至少为此数，所缺信息见 --all。
+cli-check-cases = | 两侧分别是该信息在某一界限（如160马力）以下和以上时的金额。
 cli-check-company-counts = 统计和 --sort 默认按企业买家。如按个人买家，请加上：--default importer_kind=individual
 cli-check-heading-answer = 答复
 cli-check-heading-line = 行

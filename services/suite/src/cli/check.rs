@@ -21,7 +21,8 @@ use clap::Args;
 use time::Date;
 use tongguan_answer::{
     AnswerCache, AnswerOrder, CarAnswer, Estimates, Tariffs as _, format_for_seller,
-    format_for_terminal, format_with_explanation, is_refused, uses_old_rates, words,
+    format_for_terminal, format_with_explanation, is_refused, list_notes_for_seller,
+    uses_old_rates, words,
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::Language;
@@ -262,6 +263,10 @@ impl CheckArgs {
                 name = remove_prices_from_title(&name, |fact| facts.show(fact).value?.parse().ok());
             }
             output::print(&self.format_answer(&name, &answer, estimate));
+            // The explanation has these notes already.
+            for note in list_notes_for_seller(&answer).filter(|_| !self.why) {
+                output::print_notice(note);
+            }
             self.print_hints(catalogue, uses_old_rates(&answer));
         }
 

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_answer::{Answer, CarAnswer, Caveats, MarketAnswer, Verdict, words};
+use tongguan_rules::Fact;
 
 use super::ReportFormatter;
 use super::columns::{Overflow, format_table, truncate_to_width};
@@ -128,7 +129,7 @@ impl ReportFormatter<'_> {
                     .needs
                     .as_slice()
                 {
-                    [fact] => Some(fact.clone()),
+                    [fact] if can_seller_supply(fact) => Some(fact.clone()),
                     _ => None,
                 }
             }));
@@ -227,6 +228,7 @@ impl ReportFormatter<'_> {
             .flat_map(|charges| &charges.likely_details);
         let for_figure = details
             .flat_map(|details| &details.needs)
+            .filter(|name| can_seller_supply(name))
             .filter_map(|name| words::find_fact_label(name, self.language));
 
         for_verdict
@@ -286,6 +288,14 @@ impl ReportFormatter<'_> {
             format_table(&rows, 1, self.page_width(), Overflow::Truncate)
         )
     }
+}
+
+/// False for a fact that only the destination's authority has.
+fn can_seller_supply(fact: &str) -> bool {
+    !matches!(
+        Fact::from_name(fact),
+        Some(Fact::CustomsValue | Fact::ListPrice | Fact::QuotaOpen)
+    )
 }
 
 fn china_and_market_answers(answer: &CarAnswer) -> impl Iterator<Item = &MarketAnswer> {
@@ -374,6 +384,26 @@ mod tests {
         let cells: Vec<&str> = russia.split_whitespace().collect();
         assert_eq!(cells, ["RU", "7"]);
         assert!(text.contains("unlikely\nRU"), "{text}");
+    }
+
+    #[test]
+    fn summary_asks_only_for_facts_that_a_seller_has() {
+        let needing = |code: &str, fact: &str| serde_json::json!({ "market": code, "answer": "ANSWER_YES", "charges": { "likelyDetails": { "needs": [fact] } } });
+        let markets = [
+            needing("GH", "trip.customs_value"),
+            needing("RU", "vehicle.power_kw"),
+        ];
+        let answer = serde_json::from_value(serde_json::json!({ "markets": markets })).unwrap();
+        let cars = answered_listings(&answer, 4, Language::English);
+
+        let formatter = formatter(Language::English);
+        let text = formatter.summarise_listings(&cars, 0)
+            + &formatter.describe_figure_gaps(&cars, str::to_owned);
+
+        assert!(
+            text.contains("peak power") && !text.contains("customs"),
+            "{text}"
+        );
     }
 
     #[test]

@@ -174,31 +174,45 @@ impl ReportFormatter<'_> {
     fn format_cell(&self, view: &MarketView) -> String {
         let format_buyer = |(_, buyer): (&str, &BuyerView)| {
             let symbol = buyer.verdict.symbol();
-            let Some(yuan) = buyer.yuan else {
-                return symbol.to_owned();
-            };
-
-            let thousands = yuan / Decimal::ONE_THOUSAND;
-            let decimals = u32::from(thousands < Decimal::TEN);
-            let (sign, rounded) = if buyer.is_lower_limit {
-                ("≥", thousands.trunc_with_scale(decimals))
-            } else {
-                ("", thousands.round_dp(decimals))
-            };
-            let amount = Amount {
-                value: rounded.normalize().to_string(),
-                ..Amount::default()
-            };
+            let of_cases: Vec<String> = buyer
+                .cases
+                .iter()
+                .filter_map(|case| case.in_cny.as_ref())
+                .filter_map(|yuan| {
+                    Some(self.format_thousands(yuan.value.parse().ok()?, yuan.at_least))
+                })
+                .collect();
             let mark = if buyer.may_jump { "*" } else { "" };
-            format!(
-                "{symbol} {sign}{}{mark}",
-                format_amount(&amount, self.language)
-            )
+
+            match buyer.yuan {
+                _ if !of_cases.is_empty() => format!("{symbol} {}", of_cases.join("|")),
+                Some(yuan) => format!(
+                    "{symbol} {}{mark}",
+                    self.format_thousands(yuan, buyer.is_lower_limit)
+                ),
+                None => symbol.to_owned(),
+            }
         };
 
         let mut cells: Vec<String> = view.buyers().into_iter().map(format_buyer).collect();
         cells.dedup();
         cells.join(" / ")
+    }
+
+    fn format_thousands(&self, yuan: Decimal, is_lower_limit: bool) -> String {
+        let thousands = yuan / Decimal::ONE_THOUSAND;
+        let decimals = u32::from(thousands < Decimal::TEN);
+        let (sign, rounded) = if is_lower_limit {
+            ("≥", thousands.trunc_with_scale(decimals))
+        } else {
+            ("", thousands.round_dp(decimals))
+        };
+
+        let amount = Amount {
+            value: rounded.normalize().to_string(),
+            ..Amount::default()
+        };
+        format!("{sign}{}", format_amount(&amount, self.language))
     }
 
     /// The legend of the signs and figures that these cells have.
@@ -234,6 +248,9 @@ impl ReportFormatter<'_> {
         }
         if buyers().any(|buyer| buyer.is_lower_limit) {
             sentences.push(text!(language, "cli-check-lower-limit"));
+        }
+        if views.iter().any(MarketView::has_cases) {
+            sentences.push(text!(language, "cli-check-cases"));
         }
         if buyers().any(|buyer| buyer.may_jump) {
             sentences.push(text!(language, "cli-check-may-jump"));

@@ -1,7 +1,7 @@
 //! Answers one row of a list. Rows do not depend on each other, so any thread can do it.
 
 use serde_json::{Value, json};
-use tongguan_answer::{CarAnswer, is_refused, list_data_warnings};
+use tongguan_answer::{CarAnswer, is_refused, list_notes_on_row};
 use tongguan_lists::{
     CarRow, DerivedFact, Listing, remove_prices_from_title, warn_of_price_in_key,
 };
@@ -81,7 +81,7 @@ impl RowChecker<'_> {
 
         row_output
             .notes
-            .extend(list_data_warnings(&answer).map(str::to_owned));
+            .extend(list_notes_on_row(&answer).map(str::to_owned));
         row_output.is_completed = car.assumption.is_some();
         row_output.is_prohibited = is_refused(&answer)
             || verdicts::is_prohibited_by_any_pack(

@@ -121,7 +121,8 @@ fn minimise_market_answer(market: &mut MarketAnswer) {
 
 /// Removes optional parts of the charges, the likely total last, until their JSON fits [`MAX_CHARGE_BYTES`].
 fn shrink_charges(charges: &mut ChargeSummary) {
-    let steps: [fn(&mut ChargeSummary); 5] = [
+    let steps: [fn(&mut ChargeSummary); 6] = [
+        drop_cases,
         drop_background_of_figure,
         drop_assumptions_of_figure,
         |charges| charges.likely_details = None,
@@ -134,6 +135,12 @@ fn shrink_charges(charges: &mut ChargeSummary) {
             return;
         }
         shorten(charges);
+    }
+}
+
+fn drop_cases(charges: &mut ChargeSummary) {
+    if let Some(details) = &mut charges.likely_details {
+        details.cases.clear();
     }
 }
 

@@ -1,0 +1,214 @@
+//! The total on each side of the limits at which one missing fact decides it.
+
+use rust_decimal::Decimal;
+
+use super::other_total::OtherTotalSearch;
+use super::{Assumption, Circumstance, JUMP, TypicalCase, VariantEstimator};
+use crate::car::Car;
+use crate::car_fact::CarFact;
+use crate::estimate::Estimate;
+use crate::money::Amount;
+use crate::rates::Rates;
+use crate::tariff::Tariff;
+
+const MAX_CASES: usize = 3;
+/// A total that rises by less than this factor, 1.02, within a band is one figure.
+const SMALL_RISE: Decimal = Decimal::from_parts(102, 0, 0, false, 2);
+/// A tenth of a kilowatt adds a little excise. A limit raises the total by more than this factor, 1.001.
+const REAL_RISE: Decimal = Decimal::from_parts(1_001, 0, 0, false, 3);
+/// A limit that the tariff does not name must raise the total by this factor, 1.1.
+const LARGE_RISE: Decimal = Decimal::from_parts(11, 0, 0, false, 1);
+
+/// The totals of a car for the bands of one fact, the lowest band first.
+#[derive(Debug, Clone)]
+pub struct TotalCases {
+    /// At most three cases.
+    pub cases: Vec<TotalCase>,
+    /// The assumptions about the car's other facts.
+    pub assumptions: Vec<Assumption>,
+}
+
+/// The total for one band of a fact.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct TotalCase {
+    /// The limit below the band; `None` for the first.
+    pub above: Option<Decimal>,
+    /// The last value of the band; `None` for the last.
+    pub up_to: Option<Decimal>,
+    /// One figure, or only a lower limit if the total rises within the band.
+    pub total: Amount,
+}
+
+/// A limit, with the car at it and just above it.
+struct Limit<'a> {
+    value: Decimal,
+    is_named: bool,
+    at: TypicalCase<'a>,
+    beyond: TypicalCase<'a>,
+}
+
+/// Tries values of the missing fact on a car whose other facts are typical.
+struct MissingFact<'a, 'case> {
+    estimator: VariantEstimator<'a>,
+    case: &'case TypicalCase<'a>,
+    fact: CarFact,
+    assume: fn(Decimal) -> Assumption,
+    /// The precision of a limit that the tariff does not name.
+    decimals: u32,
+    range: Amount,
+}
+
+impl Tariff {
+    /// Splits the `possible` values of the only fact that a figure lacks at the limits where the total jumps. `None` if there is
+    /// no such limit, or if the fact is no size.
+    pub fn find_total_cases<'a>(
+        &'a self,
+        car: &Car,
+        rates: &'a Rates,
+        estimate: &Estimate<'a>,
+        fact: CarFact,
+        possible: Amount,
+    ) -> Option<TotalCases> {
+        let (assume, decimals): (fn(Decimal) -> Assumption, u32) = match fact {
+            CarFact::PowerKw => (Assumption::PowerKw, 1),
+            CarFact::MotorPowerKw => (Assumption::MotorPowerKw, 1),
+            CarFact::EngineCc => (Assumption::EngineCc, 0),
+            _ => return None,
+        };
+        let estimator = VariantEstimator {
+            tariff: self,
+            rates,
+        };
+        let case = estimator.assume_typical_values(car.clone(), estimate.clone());
+
+        let missing = MissingFact {
+            estimator,
+            case: &case,
+            fact,
+            assume,
+            decimals,
+            range: estimate.total?,
+        };
+        missing.split(possible.low, possible.high?)
+    }
+}
+
+impl<'a> MissingFact<'a, '_> {
+    fn split(&self, lowest: Decimal, highest: Decimal) -> Option<TotalCases> {
+        let mut start = self.try_value(lowest)?;
+        let mut assumptions = self.case.assumptions.clone();
+        assumptions.extend(
+            start
+                .assumptions
+                .iter()
+                .map(|assumed| assumed.without_peak_power()),
+        );
+
+        let mut cases = Vec::new();
+        let mut above = None;
+        while cases.len() + 1 < MAX_CASES
+            && let Some(limit) = self.find_limit(&start, above.unwrap_or(lowest), highest)
+        {
+            let (least, figure) = (start.estimate.total?.low, limit.at.figure()?);
+            cases.push(TotalCase {
+                above,
+                up_to: Some(limit.value),
+                total: if figure <= least * SMALL_RISE {
+                    Amount::exactly(figure)
+                } else {
+                    at_least(least)
+                },
+            });
+
+            if limit.value >= highest {
+                return Some(TotalCases { cases, assumptions });
+            }
+
+            above = Some(limit.value);
+            start = limit.beyond;
+            if limit.is_named {
+                break;
+            }
+        }
+
+        cases.push(TotalCase {
+            above: Some(above?),
+            up_to: None,
+            total: at_least(start.estimate.total?.low),
+        });
+        Some(TotalCases { cases, assumptions })
+    }
+
+    /// The first limit above `low`, whose total the car at `start` has. Only a named one may lie above `high`.
+    fn find_limit(
+        &self,
+        start: &TypicalCase<'a>,
+        low: Decimal,
+        high: Decimal,
+    ) -> Option<Limit<'a>> {
+        let figure = start.figure()?;
+
+        // The tariff names the limit that brokers name. The motors of a hybrid move it, and in a battery car it counts another power.
+        let named =
+            self.estimator.tariff.thresholds.iter().filter(|threshold| {
+                threshold.input.fact() == Some(self.fact) && low < threshold.limit
+            });
+        if let Some(value) = named.map(|threshold| threshold.limit).min()
+            && let Some(limit) = self.try_limit(value, true)
+            && limit.at.figure()? <= figure * JUMP
+            && limit.rises_by(REAL_RISE)
+        {
+            return Some(limit);
+        }
+
+        // A charge for each cubic centimetre adds up to a jump too, but at no limit. The search then goes on from there.
+        let (mut near, mut figure) = (low + self.step(), figure);
+        loop {
+            let search = OtherTotalSearch {
+                estimator: self.estimator,
+                case: self.case,
+                figure,
+                range: self.range,
+            };
+            let jump = search.bisect(self.assume, near, high, self.decimals)?;
+            let Circumstance::AtLeast(first_beyond) = jump.circumstance else {
+                return None;
+            };
+
+            let limit = self.try_limit(first_beyond.size()? - self.step(), false)?;
+            if limit.rises_by(LARGE_RISE) {
+                return Some(limit);
+            }
+            (near, figure) = (first_beyond.size()?, jump.amount);
+        }
+    }
+
+    fn try_limit(&self, value: Decimal, is_named: bool) -> Option<Limit<'a>> {
+        Some(Limit {
+            value,
+            is_named,
+            at: self.try_value(value)?,
+            beyond: self.try_value(value + self.step())?,
+        })
+    }
+
+    fn try_value(&self, value: Decimal) -> Option<TypicalCase<'a>> {
+        self.estimator.vary(self.case, (self.assume)(value))
+    }
+
+    fn step(&self) -> Decimal {
+        Decimal::new(1, self.decimals)
+    }
+}
+
+impl Limit<'_> {
+    /// True if the total beyond the limit is more than this many times that at it.
+    fn rises_by(&self, factor: Decimal) -> bool {
+        let figures = self.at.figure().zip(self.beyond.figure());
+        figures.is_some_and(|(at, beyond)| beyond > at * factor)
+    }
+}
+
+fn at_least(low: Decimal) -> Amount {
+    Amount { low, high: None }
+}
