@@ -103,11 +103,7 @@ impl MarketView {
     pub fn summary(&self) -> String {
         let language = self.language;
         let company = &self.main;
-        let Some(private) = self
-            .private
-            .as_ref()
-            .filter(|private| private.describe(language) != company.describe(language))
-        else {
+        let Some(private) = &self.private else {
             return company.describe(language);
         };
 
@@ -118,7 +114,14 @@ impl MarketView {
         {
             let [private, company] =
                 [private, company].map(|buyer| buyer.describe_figure(language));
-            return if self.has_cases() {
+            return if private == company {
+                text!(
+                    language,
+                    "answer-with-charges",
+                    verdict = verdict,
+                    figures = company
+                )
+            } else if self.has_cases() {
                 text!(
                     language,
                     "answer-with-both-cases",
@@ -137,8 +140,10 @@ impl MarketView {
             };
         }
 
+        let for_company = company.describe(language);
         // After two equal verdicts, a single figure would seem to be for both buyers.
         let for_private = match private.describe(language) {
+            same if same == for_company => return same,
             bare if bare == verdict && !company.figure.is_empty() => {
                 text!(language, "answer-without-charges", verdict = bare)
             }
@@ -148,7 +153,7 @@ impl MarketView {
             language,
             "answer-both-buyers",
             private = for_private,
-            company = company.describe(language)
+            company = for_company
         )
     }
 

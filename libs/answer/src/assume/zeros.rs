@@ -44,6 +44,26 @@ impl CarWithAssumptions {
                     .push(remark_with_value(IMPOSSIBLE_ZERO, fact.name()));
             }
         }
+        if self.has_lost_zeros {
+            self.fill_from_title();
+        }
+    }
+
+    /// The reader keeps the values of a title that differ from those of the columns.
+    fn fill_from_title(&mut self) {
+        if !self.facts.is_known(Fact::EngineCc)
+            && let Some(cc) = self.known_range(Fact::TitleEngineCc)
+        {
+            self.infer_range_silently(Fact::EngineCc, cc.lo, cc.hi);
+            self.infer_silently_if_unknown(Fact::EngineCcRounded, |facts| {
+                facts.set_flag(Fact::EngineCcRounded, true)
+            });
+        }
+        if !self.facts.is_known(Fact::PowerHp)
+            && let Some(kw) = self.known_range(Fact::TitlePowerKw)
+        {
+            self.infer_range_silently(Fact::PowerKw, kw.lo, kw.hi);
+        }
     }
 
     /// Returns true if the fact was 0.

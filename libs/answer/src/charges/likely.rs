@@ -12,10 +12,10 @@ use tongguan_vocabulary::stored_text::split_named_value;
 use super::cases::{describe_cases, to_api_case};
 use super::facts::{ChargeInputs, read_freight_term, to_schema_fact};
 use super::plausibility::find_possible_values;
-use super::to_api_amount;
 use super::wording::{
     charge_label, format_figure, format_number, round_down_to_three_digits, round_to_three_digits,
 };
+use super::{parse_money, to_api_amount};
 use crate::dates::{format_day, format_month, parse_day};
 use crate::words::find_fact_label;
 
@@ -112,10 +112,10 @@ fn add_cases(
         .map(|case| to_api_case(case, to_schema_fact(fact), estimate.currency, inputs))
         .collect();
     // A small rise vanishes when the figures are rounded.
-    if cases
-        .windows(2)
-        .any(|pair| pair[0].amount == pair[1].amount)
-    {
+    let amounts = cases
+        .iter()
+        .filter_map(|case| parse_money(case.amount.as_ref()?));
+    if !amounts.is_sorted_by(|lower, upper| lower.amount < upper.amount) {
         return;
     }
 

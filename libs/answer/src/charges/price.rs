@@ -5,8 +5,8 @@ use tongguan_api::common::v1::{
     self as api, AmountCase, LandedPrice, LikelyDetails, Need, PriceGap, SellerCosts,
 };
 use tongguan_charges::{
-    Amount, CostSheet, CostStage, Currency, Incoterm, Money, Offer, PriceError, PricedLine,
-    RateTable, Route,
+    Amount, CostSheet, CostStage, Currency, Delivery, Incoterm, Money, Offer, PriceError,
+    PricedLine, RateTable, Route,
 };
 use tongguan_rules::Fact;
 
@@ -207,9 +207,8 @@ fn add_delivery(
         .ok_or(NoPrice::Gap(PriceGap::Charges))?;
     let delivery = offer.deliver(cif, charges, &inputs.rates)?;
 
-    price.destination_costs = (!delivery.lines.is_empty()).then(|| to_api(delivery.costs));
+    add_destination_costs(price, offer, &delivery);
     price.landed = Some(to_api(delivery.landed));
-    add_lines(price, offer, &delivery.lines);
     set_rates_day(price, delivery.rates_day, inputs.today);
     Ok(())
 }
@@ -225,22 +224,35 @@ fn add_landed_cases(
         return;
     };
 
-    for case in cases {
-        let charges = case.amount.as_ref();
-        let delivery = charges
-            .and_then(parse_money)
-            .and_then(|money| offer.deliver(cif, money, &inputs.rates).ok());
-        let Some((charges, delivery)) = charges.zip(delivery) else {
-            return price.landed_cases.clear();
-        };
+    let deliver = |case: &AmountCase| {
+        let charges = parse_money(case.amount.as_ref()?)?;
+        offer.deliver(cif, charges, &inputs.rates).ok()
+    };
+    let Some(deliveries) = cases.iter().map(deliver).collect::<Option<Vec<_>>>() else {
+        return;
+    };
 
+    for (case, delivery) in cases.iter().zip(&deliveries) {
+        let is_lower_limit = case.amount.as_ref().is_some_and(|amount| amount.at_least);
         price.landed_cases.push(AmountCase {
-            amount: Some(round_amount_of_case(delivery.landed, charges.at_least)),
+            amount: Some(round_amount_of_case(delivery.landed, is_lower_limit)),
             in_cny: None,
             ..case.clone()
         });
         set_rates_day(price, delivery.rates_day, inputs.today);
     }
+
+    // Costs that are a share of the charges differ between the cases.
+    if let Some(first) = deliveries.first()
+        && deliveries.iter().all(|other| other.costs == first.costs)
+    {
+        add_destination_costs(price, offer, first);
+    }
+}
+
+fn add_destination_costs(price: &mut LandedPrice, offer: &Offer<'_>, delivery: &Delivery<'_>) {
+    price.destination_costs = (!delivery.lines.is_empty()).then(|| to_api(delivery.costs));
+    add_lines(price, offer, &delivery.lines);
 }
 
 fn add_lines(price: &mut LandedPrice, offer: &Offer<'_>, lines: &[PricedLine<'_>]) {

@@ -6,7 +6,6 @@ use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, decide, decide_rules};
 
 use super::aged_values::list_ageing_remarks;
-use super::cases::describe_cases;
 use super::facts::{ChargeInputs, to_schema_fact};
 use super::likely::{add_likely_total, ask_for_facts, render_likely_details};
 use super::price::{list_incoterm_remarks, price_car};
@@ -241,14 +240,14 @@ pub(crate) fn render_summary(
         ));
     }
 
-    let details = summary.likely_details.as_ref();
-    parts.extend(details.and_then(|details| describe_cases(&details.cases, language)));
-
-    summary.text = parts.join(text!(language, "charges-part-separator"));
-
     if let Some(details) = &mut summary.likely_details {
         render_likely_details(details, tariff_with_names, language);
+        if !details.cases.is_empty() {
+            parts.push(details.text.clone());
+        }
     }
+
+    summary.text = parts.join(text!(language, "charges-part-separator"));
 }
 
 /// The sort key that orders markets by their total charges in yuan, cheapest first. Totals that say only "at least" follow

@@ -97,12 +97,6 @@ impl<'a> MissingFact<'a, '_> {
     fn split(&self, lowest: Decimal, highest: Decimal) -> Option<TotalCases> {
         let mut start = self.try_value(lowest)?;
         let mut assumptions = self.case.assumptions.clone();
-        assumptions.extend(
-            start
-                .assumptions
-                .iter()
-                .map(|assumed| assumed.without_peak_power()),
-        );
 
         let mut cases = Vec::new();
         let mut above = None;
@@ -120,13 +114,23 @@ impl<'a> MissingFact<'a, '_> {
                 },
             });
 
+            // The lowest value may need no assumption, as a weak motor needs none about its 30-minute power.
+            for assumed in limit.at.assumptions.iter().chain(&limit.beyond.assumptions) {
+                if assumptions
+                    .iter()
+                    .all(|listed| listed.fact() != assumed.fact())
+                {
+                    assumptions.push(assumed.without_peak_power());
+                }
+            }
             if limit.value >= highest {
                 return Some(TotalCases { cases, assumptions });
             }
 
             above = Some(limit.value);
             start = limit.beyond;
-            if limit.is_named {
+            // Above its first limit, the power raises the total in many small steps.
+            if limit.is_named || self.fact != CarFact::EngineCc {
                 break;
             }
         }

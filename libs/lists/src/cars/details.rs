@@ -142,7 +142,10 @@ fn read_part_without_label(part: &str) -> Vec<Cell> {
         return vec![drive];
     }
 
-    let mut cells = if find_make(part).is_some() {
+    let is_sentence = part
+        .split(' ')
+        .any(|word| word.chars().count() > 3 && word.chars().all(char::is_lowercase));
+    let mut cells = if find_make(part).is_some() && !is_sentence {
         title::parse_title(part)
     } else {
         title::parse_running_text(part)

@@ -155,6 +155,10 @@ pub(super) fn is_fit_to_propose(
         return !sample.cells.iter().any(|(text, _)| has_amount(text));
     }
 
+    if sample.is_copy_in_fen() {
+        return false;
+    }
+
     let in_heading = find_currency_in_heading(heading);
     let is_chinese_list = describe_chinese_cars(records);
     sample.most_cells(|text| {
@@ -360,6 +364,23 @@ impl<'a> ColumnSample<'a> {
 
         let follow_years = 2 * dates.iter().filter(follows_year_of_car).count() > self.cells.len();
         (years.len() > 2 || follow_years && !are_days_of_one_year).then_some("first_registered")
+    }
+
+    /// True if most cells repeat another number of their row, which counts yuan or ten thousands.
+    fn is_copy_in_fen(&self) -> bool {
+        const FEN_PER_UNIT: [f64; 2] = [100.0, 1_000_000.0];
+
+        let copies = self.cells.iter().filter(|(text, record)| {
+            let mut others = record.cells().filter_map(|cell| cell.parse::<f64>().ok());
+            text.parse::<f64>().is_ok_and(|fen| {
+                others.any(|other| {
+                    FEN_PER_UNIT
+                        .iter()
+                        .any(|factor| (other * factor - fen).abs() < 0.5)
+                })
+            })
+        });
+        2 * copies.count() > self.cells.len()
     }
 
     /// True for an amount that a car can cost. Chinese lists count ten thousands.

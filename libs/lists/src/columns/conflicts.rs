@@ -163,7 +163,7 @@ impl Columns {
 
 impl Column {
     /// True if most cells are values of the column's field.
-    pub(super) fn most_cells_fit_field(&self, records: &[Record]) -> bool {
+    fn most_cells_fit_field(&self, records: &[Record]) -> bool {
         let cells: Vec<String> = self.non_blank_cells(records).take(FIT_SAMPLE).collect();
         let readable = cells.iter().filter(|text| lenient::is_readable(self, text));
         2 * readable.count() >= cells.len()

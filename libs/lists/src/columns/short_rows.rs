@@ -2,15 +2,20 @@
 //! that, and moves each later cell under the wrong heading.
 
 use tongguan_language::text;
+use tongguan_rules::Fact;
 
-use super::{Column, Columns};
+use super::{Column, Columns, FIT_SAMPLE, lenient};
+use crate::columns::heading::find_unit;
 use crate::columns::plan::ReadPlan;
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::quotes::in_quotes;
+use crate::values::cell_error::CellError;
 use crate::values::kind::FieldKind;
+use crate::values::money::PRICE;
+use crate::values::parts::PLAUSIBLE_KW;
 use crate::values::spelling::normalize;
-use crate::values::units::{AMOUNT, DISTANCE, MASS, POWER, VOLUME};
+use crate::values::value::{ParsedValue, Value, parse_cell};
 
 impl Columns {
     /// Names both counts. Some programs merely omit empty cells at the end of a row, so columns are
@@ -26,14 +31,7 @@ impl Columns {
             .iter()
             .rposition(|heading| !heading.is_empty())
             .map_or(0, |last| last + 1);
-        let rows = records
-            .iter()
-            .filter(|record| record.non_empty_cells().nth(1).is_some());
-        let Some(cells) = rows
-            .map(Record::len)
-            .max()
-            .filter(|cells| *cells < headings)
-        else {
+        let Some(cells) = count_cells_of_rows(records).filter(|cells| *cells < headings) else {
             return;
         };
 
@@ -46,7 +44,7 @@ impl Columns {
         );
         // A row that is to be stored is refused for each cell that does not fit.
         let Some(first) = self
-            .find_first_slid_column(records, cells)
+            .find_first_slid_column(records, headings - cells)
             .filter(|_| !plan.needs_vin)
         else {
             return notes.ask("short rows", |_| question);
@@ -70,42 +68,87 @@ impl Columns {
         self.doubtful.retain(|(index, _)| *index < first);
     }
 
-    /// The first column that may be the second half of a heading, if anything shows a slide.
-    fn find_first_slid_column(&self, records: &[Record], cells: usize) -> Option<usize> {
-        let unknown = self
-            .unknown
-            .iter()
-            .chain(&self.doubtful)
-            .map(|(index, _)| *index);
-        let first_unknown = unknown.filter(|index| (1..=cells).contains(index)).min();
-        let first_unit = (1..=cells).find(|index| is_unit(&self.written[*index]));
-        let first = first_unit.or(first_unknown).unwrap_or(1);
+    /// The first column that may be the second half of a heading, if anything shows a slide by so many places.
+    fn find_first_slid_column(&self, records: &[Record], places: usize) -> Option<usize> {
+        let unit_after_heading = self.recognised.iter().find_map(|column| {
+            let next = self.written.get(column.index + 1)?;
+            find_unit(column.kind, &normalize(next)).map(|_| column.index + 1)
+        });
+        unit_after_heading.or_else(|| self.find_slide_in_values(records, places))
+    }
 
-        let shows_slide = |column: &Column| {
-            if column.index >= cells {
-                first_unknown.is_some()
-                    && matches!(
-                        column.kind,
-                        FieldKind::Number(_) | FieldKind::Odometer | FieldKind::Date
-                    )
-            } else {
-                column.non_blank_cells(records).next().is_some()
-                    && !column.most_cells_fit_field(records)
-            }
-        };
-        let mut later_columns = self
+    /// Values show a slide if a column does not fit its heading, and the later ones would fit further to the left.
+    fn find_slide_in_values(&self, records: &[Record], places: usize) -> Option<usize> {
+        let mut typed: Vec<&Column> = self
             .recognised
             .iter()
-            .filter(|column| column.index >= first);
-        (first_unit.is_some() || later_columns.any(shows_slide)).then_some(first)
+            .filter(|column| !matches!(column.kind, FieldKind::Text))
+            .collect();
+        typed.sort_by_key(|column| column.index);
+
+        let misfit = typed
+            .iter()
+            .position(|column| column.fits_cells(records, 0) == Some(false))?;
+        let (before, after) = (&typed[..misfit], &typed[misfit + 1..]);
+        let fits_to_left = |column: &&Column| column.fits_cells(records, places) == Some(true);
+        let has_slid = match after {
+            [] => fits_to_left(&typed[misfit]),
+            _ => after
+                .iter()
+                .all(|column| column.fits_cells(records, places) != Some(false)),
+        };
+
+        let last_in_place = before.iter().rfind(|column| !fits_to_left(column));
+        has_slid.then(|| last_in_place.map_or(1, |column| column.index + 1))
     }
 }
 
-/// True for a heading such as "l" or "USD".
-fn is_unit(heading: &str) -> bool {
-    let name = normalize(heading);
-    !name.is_empty()
-        && [VOLUME, POWER, DISTANCE, MASS, AMOUNT]
+impl Column {
+    /// Whether most cells so many places to the left are usual values of this column; `None` if they are blank.
+    fn fits_cells(&self, records: &[Record], places: usize) -> Option<bool> {
+        let moved = Self {
+            index: self.index.checked_sub(places)?,
+            ..self.clone()
+        };
+        let cells: Vec<String> = moved.non_blank_cells(records).take(FIT_SAMPLE).collect();
+
+        let fitting = cells
             .iter()
-            .any(|quantity| quantity.find_unit(&name).is_some())
+            .filter(|text| self.is_usual_value(text))
+            .count();
+        (!cells.is_empty()).then_some(2 * fitting >= cells.len())
+    }
+
+    fn is_usual_value(&self, text: &str) -> bool {
+        let usual = match &*self.field {
+            "seats" => 1.0..=80.0,
+            field if field == Fact::Doors.name() => 1.0..=6.0,
+            "engine_cc" => 500.0..=20_000.0,
+            field if field == "power_kw" || field == Fact::PowerHp.name() => PLAUSIBLE_KW,
+            PRICE => return text.contains(|digit: char| digit.is_ascii_digit()),
+            _ => return lenient::is_readable(self, text),
+        };
+
+        match parse_cell(self.kind, text, self.format) {
+            Ok(Some(ParsedValue {
+                value: Value::Number(number),
+                ..
+            }))
+            | Err(CellError::AmbiguousPower { number }) => number == 0.0 || usual.contains(&number),
+            _ => lenient::is_readable(self, text),
+        }
+    }
+}
+
+/// The usual number of cells in a row; `None` if a row has a value beyond them.
+fn count_cells_of_rows(records: &[Record]) -> Option<usize> {
+    let rows = records
+        .iter()
+        .filter(|record| record.non_empty_cells().nth(1).is_some());
+    let mut lengths: Vec<usize> = rows.clone().map(Record::len).collect();
+    lengths.sort_unstable();
+    let median = *lengths.get(lengths.len().saturating_sub(1) / 2)?;
+
+    let mut values = rows.flat_map(Record::non_empty_cells);
+    values.all(|(index, _)| index < median).then_some(median)
 }

@@ -76,7 +76,7 @@ pub(crate) fn parse_date(text: &str, order: Option<DateOrder>) -> Result<Partial
 
     match split_date_into_numbers(text).ok_or(CellError::NoDate)?[..] {
         // A data frame writes 202211 as 202211.0.
-        [number, 0] if text.ends_with(".0") => parse_date_without_separators(number),
+        [number, 0] if text.contains('.') => parse_date_without_separators(number),
         [number] => parse_date_without_separators(number),
         // A spreadsheet changes 2019.10 to 2019.1.
         [year @ (FIRST_YEAR..), 1] if text.ends_with(".1") => {
@@ -284,10 +284,11 @@ fn parse_with_month_name(text: &str) -> Option<Result<PartialDate, CellError>> {
     }
 }
 
-/// True if the last word of a text is the name of a month.
-pub(crate) fn ends_with_month_name(text: &str) -> bool {
-    let word = text.rsplit(|mark: char| !mark.is_alphabetic()).next();
-    word.is_some_and(|word| month_number_from_name(&word.to_lowercase()).is_some())
+/// True for a text such as "Manufactured: June".
+pub(crate) fn ends_with_labelled_month(text: &str) -> bool {
+    let label = text.trim_end_matches(char::is_alphabetic);
+    label.trim_end().ends_with([':', '：'])
+        && month_number_from_name(&text[label.len()..].to_lowercase()).is_some()
 }
 
 /// The number of the month, from 1, that an English or Russian word in lower case names.

@@ -6,22 +6,20 @@ use crate::values::phrases::is_non_chinese_letter;
 const ENGINE_WORDS: &str = "l|t|л|升|litre|litres|liter|liters|литра|литров|ltr|td|tl|d|i|turbo|турбо|\
     tsi|tfsi|tdi|tci|dci|hdi|cdi|crdi|gdi|tgdi|mpi|fsi|thp|vvt|ecoboost|v|engine|двигатель|\
     petrol|gasoline|diesel|hybrid|hev|phev|бензин|бензиновый|дизель|дизельный|гибрид|\
-    at|mt|amt|cvt|dct|dsg|auto|automatic|manual|акпп|мкпп|ат|мт|автомат|自动|手动";
+    at|mt|amt|cvt|dct|dsg|auto|automatic|manual|awd|4wd|акпп|мкпп|ат|мт|автомат|自动|手动";
 
-/// Words after which litres are a fuel use.
-const FUEL_USE_WORDS: [&str; 8] = [
-    "油耗",
-    "百公里",
-    "consumption",
-    "economy",
-    "fuel use",
-    "расход",
-    "расход топлива",
-    "расходом",
-];
+/// Words directly after which litres are a fuel use.
+const FUEL_USE_LABELS: [&str; 4] = ["油耗", "百公里", "consumption", "расход"];
+
+/// Words of a clause about the fuel use or the acceleration.
+const PERFORMANCE_WORDS: &str =
+    "油耗|百公里|加速|consum|economy|fuel use|uses|расход|разгон|100km|0-100|0–100|0 to 100";
+
+/// Hardly any car uses fewer litres, or needs fewer seconds, and few have a larger engine.
+const MIN_CC_LIKE_PERFORMANCE: f64 = 3_100.0;
 
 /// Words after which a decimal without a unit may be a version.
-const VERSION_WORDS: [&str; 6] = ["dm", "dm-i", "dilink", "platform", "version", "平台"];
+const VERSION_WORDS: [&str; 5] = ["dm", "dm-i", "dilink", "platform", "平台"];
 
 /// Other things that a decimal with one digit may count.
 pub(super) const OTHER_UNITS: [&str; 23] = [
@@ -50,36 +48,69 @@ pub(super) const OTHER_UNITS: [&str; 23] = [
     "секунду",
 ];
 
-/// True if the text after a number begins with litres, or with a word about the engine or gearbox.
-pub(super) fn begins_with_engine_word(after: &str) -> bool {
-    let after = after.trim_start_matches([' ', '-']);
-    after.starts_with('(')
-        || ENGINE_WORDS.split('|').any(|word| {
-            after.strip_prefix(word).is_some_and(|rest| {
-                !(word.ends_with(is_non_chinese_letter) && rest.starts_with(is_non_chinese_letter))
-            })
-        })
+/// True if a decimal in running text has the unit or the place of an engine's size.
+pub(super) fn has_unit_or_place(before: &str, after: &str, cc: f64) -> bool {
+    const LABELS: [&str; 5] = ["engine", "двигатель", "объем", "мотор", "排量"];
+
+    let label = before.trim_end_matches([' ', ':']);
+    let is_in_place = (label.is_empty() && cc < MIN_CC_LIKE_PERFORMANCE
+        || LABELS.iter().any(|word| label.ends_with(word)))
+        && after.starts_with(is_non_chinese_letter);
+    let is_before_power = after
+        .strip_prefix('(')
+        .is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()));
+
+    is_in_place || is_before_power || begins_with_engine_word(after)
 }
 
-/// True if a decimal between these texts in lower case is a fuel use, as in 油耗6.5L.
-pub(super) fn is_fuel_use(before: &str, after: &str) -> bool {
+/// True if the text after a number begins with litres, or with a word about the engine or gearbox.
+fn begins_with_engine_word(after: &str) -> bool {
+    let after = after.trim_start_matches([' ', '-', '(']);
+    ENGINE_WORDS.split('|').any(|word| {
+        after.strip_prefix(word).is_some_and(|rest| {
+            !(word.ends_with(is_non_chinese_letter) && rest.starts_with(is_non_chinese_letter))
+        })
+    })
+}
+
+/// True if a decimal between these texts in lower case is a fuel use or an acceleration, as in 油耗6.5L.
+pub(super) fn is_performance(before: &str, after: &str, cc: f64) -> bool {
+    /// A word further away is about something else.
+    const MAX_CLAUSE_CHARS: usize = 40;
+
     let label = before.trim_end_matches([' ', ':', '约', '仅', '为']);
     // "Low fuel use 1.6L" praises an engine of that size.
-    let has_label = FUEL_USE_WORDS
+    let has_label = FUEL_USE_LABELS
         .iter()
         .filter_map(|word| label.strip_suffix(word))
-        .any(|rest| !rest.ends_with('低') && !rest.ends_with("low "));
+        .any(|rest| !rest.ends_with(['低', '省']) && !rest.ends_with("low "));
 
     let after_unit = after
         .trim_start()
         .trim_start_matches(|letter| is_non_chinese_letter(letter) || letter == '升')
         .trim_start();
-    let is_per_distance = ["/", "per", "на", "每"]
+    let is_per_distance = ["/", "per", "for", "на", "每"]
         .iter()
         .filter_map(|per| after_unit.strip_prefix(per))
         .any(begins_with_100_km);
 
-    has_label || is_per_distance
+    let start = before
+        .char_indices()
+        .nth_back(MAX_CLAUSE_CHARS)
+        .map_or(0, |(index, _)| index);
+    let clause = before[start..]
+        .rsplit([',', ';', '。', '|'])
+        .next()
+        .unwrap_or_default();
+    // In "1.4L/100", the second number is the power.
+    let may_be_performance = PERFORMANCE_WORDS
+        .split('|')
+        .any(|word| clause.contains(word))
+        || after_unit
+            .strip_prefix(['/', ','])
+            .is_some_and(|rest| rest.trim() == "100");
+
+    has_label || is_per_distance || may_be_performance && cc >= MIN_CC_LIKE_PERFORMANCE
 }
 
 /// True if the text after a slash makes the number before it a fuel use.
@@ -87,7 +118,7 @@ pub(crate) fn begins_with_100_km(text: &str) -> bool {
     let text = text.trim_start();
     let begins_with_km = |rest: &str| {
         let unit: String = rest.trim_start().chars().take(2).collect();
-        rest.is_empty() || ["km", "км", "公里"].contains(&unit.to_lowercase().as_str())
+        ["km", "км", "公里"].contains(&unit.to_lowercase().as_str())
     };
     text.starts_with("百公里") || text.strip_prefix("100").is_some_and(begins_with_km)
 }
@@ -96,8 +127,9 @@ pub(crate) fn begins_with_100_km(text: &str) -> bool {
 pub(super) fn is_version(before: &str, after: &str, cc: f64) -> bool {
     const MAX_CC_OF_PLATFORM: f64 = 2_000.0;
 
-    let label = before.trim_end();
-    cc > MAX_CC_OF_PLATFORM
-        && VERSION_WORDS.iter().any(|word| label.ends_with(word))
-        && !begins_with_engine_word(after)
+    let follows_version_word = VERSION_WORDS.iter().any(|word| {
+        let rest = before.trim_end().strip_suffix(word);
+        rest.is_some_and(|rest| !word.is_ascii() || !rest.ends_with(is_non_chinese_letter))
+    });
+    cc > MAX_CC_OF_PLATFORM && follows_version_word && !begins_with_engine_word(after)
 }

@@ -210,7 +210,7 @@ fn parse_decimal(
         .filter(|number| number.is_finite()))
 }
 
-/// True for "12 400 2021", but not for "12 400": a space separates thousands only before three digits.
+/// True for "12 400 2021", but not for "12 400", "12 8000" or "1 20 000".
 fn has_spaces_between_numbers(digits: &str) -> bool {
     let words: Vec<&str> = digits
         .split(is_thousands_space)
@@ -218,7 +218,7 @@ fn has_spaces_between_numbers(digits: &str) -> bool {
         .collect();
     words.windows(2).any(|pair| {
         let group = pair[1].bytes().take_while(u8::is_ascii_digit).count();
-        pair[0].ends_with(|last: char| last.is_ascii_digit()) && !matches!(group, 0 | 3)
+        pair[0].bytes().filter(u8::is_ascii_digit).count() >= 3 && !matches!(group, 0 | 3)
     })
 }
 

@@ -3,7 +3,7 @@
 use tongguan_rules::Fact;
 
 use crate::values::cell::Cell;
-use crate::values::date::{ends_with_month_name, parse_date};
+use crate::values::date::{ends_with_labelled_month, parse_date};
 use crate::values::displacement::begins_with_100_km;
 use crate::values::kind::FieldKind;
 use crate::values::number::parse_number;
@@ -138,10 +138,17 @@ fn is_inside_value(text: &str, index: usize, mark: &str) -> bool {
 
     match mark {
         "/" if is_between_digits => is_inside_date(text, index),
-        "/" => before.trim_end().ends_with(['l', 'L', 'л', '升']) && begins_with_100_km(after),
+        "/" => {
+            before.trim_end().ends_with(['l', 'L', 'л', '升'])
+                && (begins_with_100_km(after) || after.trim() == "100")
+        }
         "," => {
-            is_between_digits
-                || ends_with_month_name(before) && after.trim_start().starts_with(is_digit)
+            let year_digits = after
+                .trim_start()
+                .bytes()
+                .take_while(u8::is_ascii_digit)
+                .count();
+            is_between_digits || year_digits == "2022".len() && ends_with_labelled_month(before)
         }
         _ => false,
     }

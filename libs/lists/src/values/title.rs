@@ -340,7 +340,9 @@ impl NumberInText<'_> {
 
         let after = self.after.strip_prefix(' ').unwrap_or(self.after);
         let is_litres = match location {
-            TextLocation::RunningText => displacement::begins_with_engine_word(after),
+            TextLocation::RunningText => {
+                displacement::has_unit_or_place(self.before, after, volume)
+            }
             TextLocation::Title | TextLocation::DriveColumn => {
                 after.starts_with(is_non_chinese_letter)
                     || after.starts_with(['升', '(', ','])
@@ -349,7 +351,7 @@ impl NumberInText<'_> {
         };
         let is_other_quantity = self.following_unit(&displacement::OTHER_UNITS).is_some()
             || self.is_preceded_by_any(&["价", "¥", "$"])
-            || displacement::is_fuel_use(self.before, self.after)
+            || displacement::is_performance(self.before, self.after, volume)
             || displacement::is_version(self.before, after, volume);
 
         (volume >= MIN_CC_IN_LITRES && is_litres && !is_other_quantity).then_some(volume)

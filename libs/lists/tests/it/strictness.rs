@@ -16,6 +16,13 @@ fn fuel_use_is_no_displacement() {
         ("Details", "petrol / 7.2 L/100 km / white", None),
         ("车辆详情", "综合油耗6.8L／白色", None),
         ("车辆详情", "6.8升/百公里", None),
+        ("车辆详情", "油耗低至4.2L", None),
+        ("Details", "Fuel consumption of 6.1 L", None),
+        ("Details", "расход по городу 8.5 л", None),
+        ("Details", "uses 6.1 litres for 100 km", None),
+        ("Engine", "petrol 6.1L/100", None),
+        ("Engine", "1.4L/100", Some(1_400)),
+        ("Title", "Kia Rio Economy 1.4L", Some(1_400)),
         ("Engine", "1.4 L / 100 hp", Some(1_400)),
         ("名称", "轩逸 低油耗1.6L 自动", Some(1_600)),
     ] {
@@ -31,6 +38,12 @@ fn bare_decimal_in_running_text_is_no_displacement() {
         ("Details", "rated 4.8 by its owners", None),
         ("Title", "BYD Seal 06 DM-i 5.0 Luxury", None),
         ("Title", "Zeekr X 3.8 seconds", None),
+        ("Details", "0-100 km/h in 7.9 (claimed)", None),
+        ("Details", "Toyota Safety Sense 3.0 included", None),
+        ("Engine", "178 hp, 0-100 7.9, petrol", None),
+        ("Details", "белый, 1.6 механика", Some(1_600)),
+        ("Details", "Engine 2.0 with 150 hp", Some(2_000)),
+        ("Title", "Prado JDM 2.7 TX", Some(2_700)),
         ("Details", "white, 1.6 AT, one owner", Some(1_600)),
         ("Details", "a 2.0 litre engine", Some(2_000)),
         ("Details", "Kia Rio 1.6 Comfort, white", Some(1_600)),
@@ -59,18 +72,32 @@ fn each_item_of_a_news_feed_is_a_car() {
 }
 
 #[test]
-fn copy_of_the_price_in_fen_is_never_named() {
-    let list = read_listings(
-        r#"[{"title": "本田 飞度 2021款", "web_price": 5.38, "raw_price": 5380000},
-            {"title": "日产 轩逸 2019款", "web_price": 4.2, "raw_price": 4200000}]"#,
-    );
+fn items_among_the_parts_of_one_car_are_no_cars() {
+    let car = "<car><title>Kia K3</title><options><item><name>ABS</name></item>\
+        <item><name>ESP</name></item></options></car>";
 
-    let question = list.notes.lines().next().unwrap();
-    assert_eq!(
-        question,
-        "no price was found: is it the column \"web_price\"?"
-    );
-    assert!(!list.notes.contains("raw_price=price"), "{}", list.notes);
+    let cars = read_listings(car).cars;
+
+    assert_eq!((cars.len(), cars[0].name.as_str()), (1, "Kia K3"));
+}
+
+#[test]
+fn copy_of_the_price_in_fen_is_never_named() {
+    for (title, fen) in [
+        ("本田 飞度 2021款", 5_400_000),
+        ("Honda Fit 2021", 5_380_000),
+    ] {
+        let list = read_listings(
+            json!([{ "title": title, "web_price": 5.38, "raw_price": fen }]).to_string(),
+        );
+
+        let question = list.notes.lines().next().unwrap();
+        assert_eq!(
+            question,
+            "no price was found: is it the column \"web_price\"?"
+        );
+        assert!(!list.notes.contains("raw_price=price"), "{}", list.notes);
+    }
 }
 
 #[test]
@@ -79,7 +106,9 @@ fn columns_that_may_have_slid_give_no_fact() {
         "Car,First registered,Size, l,Power (hp),Seats,Price (USD)",
         "Car,First registered,Engine, approx,Power (hp),Seats,Price (USD)",
     ] {
-        let list = read_listings(format!("{headings}\nKia K5,2022-03,2.0,160,5,14000\n"));
+        let list = read_listings(format!(
+            "{headings}\nKia K5,2022-03,2.0,160,5,14000\nKia K3,2022-04,1.5,115,5,9000,\n"
+        ));
 
         let note = list.notes.lines().next().unwrap();
         assert!(
@@ -104,15 +133,40 @@ fn slid_column_about_a_theft_prevents_a_plain_yes() {
 }
 
 #[test]
-fn rows_that_only_omit_an_empty_remark_keep_their_facts() {
-    let list = read_listings("Car,Branch,Power (kW),Price (USD),Remarks\nKia K5,North,118,14000\n");
+fn slide_after_two_known_headings_shows_in_the_values() {
+    let list =
+        read_listings("Car,Seats, doors,Power (hp),Price (USD),Notes\nKia K3,5,115,900,clean\n");
 
-    assert_vehicle(&list.cars[0], json!({ "power_kw": 118 }));
-    assert_eq!(list.cars[0].facts["trip.price"], 14_000);
-    assert!(
-        list.notes.starts_with("there are 5 headings"),
-        "{}",
-        list.notes
+    assert_vehicle(
+        &list.cars[0],
+        json!({ "seats": 5, "power_kw": null, "power_hp": null }),
+    );
+}
+
+#[test]
+fn rows_that_only_omit_empty_cells_keep_their_facts() {
+    for (before, cell, last) in [("km", "52000", "Remarks"), ("Branch", "North", "Mileage")] {
+        let file = format!(
+            "Car,{before},Power (kW),Stolen,Price (USD),{last}\nKia K5,{cell},118,yes,14000\n"
+        );
+
+        let list = read_listings(file);
+
+        assert_vehicle(&list.cars[0], json!({ "power_kw": 118, "stolen": true }));
+        assert_eq!(list.cars[0].facts["trip.price"], 14_000);
+        assert!(
+            list.notes.starts_with("there are 6 headings"),
+            "{}",
+            list.notes
+        );
+    }
+}
+
+#[test]
+fn unusual_groups_of_digits_are_one_number() {
+    assert_eq!(
+        car_with("Price (CNY)", "12 8000").facts["trip.price"],
+        128_000
     );
 }
 
@@ -155,6 +209,10 @@ fn labelled_date_among_details_is_read_or_named() {
 
     assert_vehicle(&read, json!({ "manufactured": "2021-03" }));
     assert_eq!(unread.notes[0].value, "last spring");
+    assert_vehicle(
+        &car_with("Details", "Nissan March, 2019"),
+        json!({ "model_year": 2019 }),
+    );
 }
 
 #[test]

@@ -125,6 +125,33 @@ fn case_that_the_other_facts_rule_out_is_not_named() {
 }
 
 #[test]
+fn cases_of_a_battery_car_name_the_assumed_30_minute_power() {
+    let car =
+        json!({ "vehicle.power_hp": null, "vehicle.fuel": "electric", "vehicle.engine_cc": null });
+
+    let russia = answer_in("RU", "individual", &car, &json!({}));
+
+    let assumed = russia.charges.unwrap().likely_details.unwrap().assumed;
+    assert!(
+        assumed.contains(&"a 30-minute power of 45 % of the peak power".to_owned()),
+        "{assumed:?}"
+    );
+}
+
+#[test]
+fn title_stands_in_for_an_impossible_zero() {
+    let zero = json!({ "vehicle.power_hp": 0, "listing.title_power_kw": 131 });
+
+    let russia = answer_in("RU", "individual", &zero, &json!({}));
+
+    let stated = json!({ "vehicle.power_hp": null, "vehicle.power_kw": 131 });
+    assert_eq!(
+        russia.line,
+        answer_in("RU", "individual", &stated, &json!({})).line
+    );
+}
+
+#[test]
 fn two_missing_facts_give_no_cases() {
     let car = json!({ "vehicle.power_hp": null, "vehicle.engine_cc": null });
 

@@ -573,6 +573,14 @@ fn car_without_its_power_gets_a_price_to_the_door_on_each_side_of_the_limit() {
         "1516649"
     );
     assert_eq!(first_price(&answer).gap(), PriceGap::Charges);
+    assert_eq!(
+        first_price(&answer)
+            .destination_costs
+            .as_ref()
+            .unwrap()
+            .value,
+        "50000"
+    );
     let text = format_for_terminal(&answer, Language::English);
     assert!(
         text.contains(

@@ -10,7 +10,8 @@ use super::group::Group;
 use super::{MAX_PATHS, describes_car, find_feed_column};
 use crate::columns::{Column, ColumnLookup};
 use crate::formats::flatten::{MAX_PATH_LENGTH, paths_outside_lists};
-use crate::values::money::PRICE;
+use crate::values::class_words::BODY;
+use crate::values::money::CURRENCY;
 use crate::values::spelling::normalize;
 
 /// Maximum depth at which cars are searched.
@@ -26,15 +27,8 @@ const LIST_NAMES: [&str; 14] = [
 ];
 /// Usual names of an element that XML repeats for each car.
 const RECORD_NAMES: [&str; 7] = ["item", "entry", "car", "vehicle", "listing", "offer", "ad"];
-/// Fields that a car has, and the heading of a feed has not.
-const OWN_FIELDS: [&str; 6] = [
-    "vin",
-    PRICE,
-    "odometer",
-    "year",
-    "model_year",
-    "first_registered",
-];
+/// Fields that the heading of a feed may have too.
+const HEADING_FIELDS: [&str; 6] = ["title", "key", "category", BODY, CURRENCY, "destination"];
 
 type Object = Map<String, Value>;
 
@@ -241,8 +235,21 @@ impl<'a> CarSearch<'a> {
     }
 }
 
+/// True for the path of a feed's records. The items of `photos` or `options` are parts of a car.
+fn leads_to_records(path: &[String]) -> bool {
+    let is_among = |names: &[&str], name: &String| names.contains(&normalize(name).as_str());
+    path.split_last().is_some_and(|(last, parents)| {
+        is_among(&RECORD_NAMES, last)
+            && parents
+                .iter()
+                .all(|name| name == "channel" || is_among(&LIST_NAMES, name))
+    })
+}
+
 fn has_own_field(fields: &HashSet<Arc<str>>) -> bool {
-    OWN_FIELDS.iter().any(|field| fields.contains(*field))
+    fields
+        .iter()
+        .any(|field| !HEADING_FIELDS.contains(&&**field))
 }
 
 /// True if the cars are in the inner list, and the outer objects only wrap it.
@@ -252,11 +259,10 @@ fn holds_the_cars(inner: &Place, outer: &Place, is_outer_a_list: bool) -> bool {
     }
 
     // The channel of an RSS feed has a title, as each of its items has.
-    let is_record = |name: &String| RECORD_NAMES.contains(&normalize(name).as_str());
     if !outer.has_own_field
         && outer.objects < inner.objects
         && inner.fields > 0
-        && inner.path.last().is_some_and(is_record)
+        && leads_to_records(&inner.path)
         && (!is_outer_a_list || outer.fields <= inner.fields)
     {
         return true;
