@@ -147,7 +147,7 @@ const correctBeforeLicence = async (user, prepareCars) => {
     await user.click(link(user, "更正车架号"));
     await user.fill(field(user, "正确的车架号"), right.vin.replace(/2$/, "3"));
     await user.click(button(user, "更正车架号"));
-    assert.match(await page.innerText(".field.invalid"), /校验码不符/);
+    assert.match(await page.innerText(".field.invalid"), /校验位不符/);
     await user.fill(field(user, "正确的车架号"), right.vin);
     await user.click(button(user, "更正车架号"));
   });
