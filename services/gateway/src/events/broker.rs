@@ -12,6 +12,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use async_nats::jetstream::Context;
+use async_nats::jetstream::context::PublishErrorKind;
 use async_nats::jetstream::message::PublishMessage;
 use async_nats::jetstream::stream::{
     Config as StreamConfig, Info, LastRawMessageErrorKind, Stream,
@@ -40,8 +41,8 @@ const MAX_BACKOFF: Duration = Duration::from_secs(30);
 /// Header with an event's sequence number in its tenant's log.
 const SEQUENCE_HEADER: &str = "Tongguan-Sequence";
 
-/// Error text if the stream was deleted or recreated during a session.
-const STREAM_RECREATED: &str = "the stream was recreated";
+/// Error text if the stream has lost messages during a session.
+const STREAM_REPLACED: &str = "the stream was recreated or restored";
 
 /// Any error that ends a session, from the broker or the database.
 type SessionError = async_nats::Error;
@@ -60,7 +61,7 @@ struct JetStreamSession {
     context: Context,
     stream: Stream,
     identity: String,
-    /// Sequence number of the last message. A later message with a lower number shows that the stream was recreated.
+    /// Sequence number of the stream's last message. The broker refuses an event if the stream ends elsewhere.
     last_sequence: u64,
     /// Tenants whose newest event in the stream was already looked up.
     looked_up: HashSet<Tenant>,
@@ -117,7 +118,7 @@ impl NatsPublisher {
             if unpublished.is_empty() {
                 let _new_events_or_timeout =
                     tokio::time::timeout(MIN_BACKOFF, self.new_events.changed()).await;
-                session.ensure_stream_not_recreated().await?;
+                session.ensure_stream_is_whole().await?;
             }
         }
         Ok(())
@@ -148,8 +149,14 @@ impl NatsPublisher {
         let stream = context.get_or_create_stream(stream_config).await?;
 
         let info = stream.cached_info();
+        ensure_stream_takes_prefix(&info.config, &self.config.prefix)?;
+        let identity = stream_identity(info);
+        self.store
+            .delete_cursors_beyond(&identity, info.state.last_sequence)
+            .await?;
+
         Ok(JetStreamSession {
-            identity: stream_identity(info),
+            identity,
             last_sequence: info.state.last_sequence,
             looked_up: HashSet::new(),
             context,
@@ -209,7 +216,12 @@ impl NatsPublisher {
                 last_published = event.sequence;
             }
             self.store
-                .store_last_published_sequence(tenant, &session.identity, last_published)
+                .store_last_published_sequence(
+                    tenant,
+                    &session.identity,
+                    last_published,
+                    session.last_sequence,
+                )
                 .await?;
 
             if !page.has_more || !self.try_claim_lease(lease_owner).await? {
@@ -231,21 +243,57 @@ impl NatsPublisher {
             .header(SEQUENCE_HEADER, event.sequence.to_string())
             .payload(webhook_body(event, self.config.sees_vins).into());
 
-        let ack = session
-            .context
-            .send_publish(subject, message)
-            .await?
-            .await?;
-
-        if !ack.duplicate && ack.sequence <= session.last_sequence {
-            // The stream was recreated during the session. The new stream must get the whole log, and this event in its order.
-            session.stream.delete_message(ack.sequence).await?;
-            return Err(STREAM_RECREATED.into());
+        // A replaced stream must not get the event out of its order. Deleting it afterwards would not do, because the broker
+        // remembers its id, and would drop it as a duplicate when its turn comes.
+        loop {
+            let expected = session.last_sequence;
+            let message = message.clone().expected_last_sequence(expected);
+            match session
+                .context
+                .send_publish(subject.clone(), message)
+                .await?
+                .await
+            {
+                Ok(ack) => {
+                    session.last_sequence = expected.max(ack.sequence);
+                    return Ok(());
+                }
+                // The stream may merely have got a message from somebody else.
+                Err(error) if error.kind() == PublishErrorKind::WrongLastSequence => {
+                    session.ensure_stream_is_whole().await?;
+                    if session.last_sequence == expected {
+                        return Err(error.into());
+                    }
+                }
+                Err(error) => return Err(error.into()),
+            }
         }
-
-        session.last_sequence = session.last_sequence.max(ack.sequence);
-        Ok(())
     }
+}
+
+/// Fails if no subject of the stream begins with the prefix, as after a change of that setting.
+fn ensure_stream_takes_prefix(stream: &StreamConfig, prefix: &str) -> Result<(), SessionError> {
+    let begins_with_prefix = |subject: &String| {
+        let mut tokens = subject.split('.');
+        for word in prefix.split('.') {
+            match tokens.next() {
+                Some(">") => return true,
+                Some(token) if token == "*" || token == word => {}
+                _ => return false,
+            }
+        }
+        tokens.next().is_some()
+    };
+
+    if stream.subjects.iter().any(begins_with_prefix) {
+        return Ok(());
+    }
+    let message = format!(
+        "the stream {} takes only the subjects {}: add {prefix}.> to them, or change `gateway.service.nats.prefix` or `gateway.service.nats.stream`",
+        stream.name,
+        stream.subjects.join(", ")
+    );
+    Err(message.into())
 }
 
 /// Identifies a stream by name and creation time, because a recreated stream has the same name.
@@ -254,13 +302,15 @@ fn stream_identity(info: &Info) -> String {
 }
 
 impl JetStreamSession {
-    /// Fails if the stream was deleted or recreated.
-    async fn ensure_stream_not_recreated(&mut self) -> Result<(), SessionError> {
-        if stream_identity(self.stream.info().await?) == self.identity {
-            Ok(())
-        } else {
-            Err(STREAM_RECREATED.into())
+    /// Fails if the stream was deleted, recreated or restored to an earlier message. Otherwise notes where it ends.
+    async fn ensure_stream_is_whole(&mut self) -> Result<(), SessionError> {
+        let info = self.stream.info().await?;
+        if stream_identity(info) != self.identity || info.state.last_sequence < self.last_sequence {
+            return Err(STREAM_REPLACED.into());
         }
+
+        self.last_sequence = info.state.last_sequence;
+        Ok(())
     }
 
     /// Returns the sequence number and id of the newest event that the stream holds under these subjects.

@@ -1,6 +1,6 @@
 //! Events published to a real NATS server: none is lost or repeated, even if either side loses its data.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
@@ -55,6 +55,28 @@ impl NatsServer {
         self.child = spawn_server(&self.folder, self.port);
     }
 
+    /// Restarts the server, and changes its files while it is down.
+    fn restart_after(&mut self, change_files: impl FnOnce(&Path)) {
+        self.child.kill().unwrap();
+        self.child.wait().unwrap();
+        change_files(&self.folder);
+        self.child = spawn_server(&self.folder, self.port);
+    }
+
+    /// Replaces the stream by an empty one with these subjects.
+    async fn recreate_stream(&self, subjects: &str) {
+        let options = async_nats::ConnectOptions::new().retry_on_initial_connect();
+        let context = jetstream::new(options.connect(self.address()).await.unwrap());
+        let config = jetstream::stream::Config {
+            name: "TONGGUAN".to_owned(),
+            subjects: vec![subjects.to_owned()],
+            ..Default::default()
+        };
+
+        let _may_be_missing = context.delete_stream("TONGGUAN").await;
+        context.get_or_create_stream(config).await.unwrap();
+    }
+
     fn address(&self) -> String {
         format!("nats://127.0.0.1:{}", self.port)
     }
@@ -62,12 +84,13 @@ impl NatsServer {
     /// Waits until the stream holds `count` messages, and returns them.
     async fn wait_for_messages(&self, count: u64) -> Vec<StreamMessage> {
         let mut ticks = tokio::time::interval(Duration::from_millis(20));
-        loop {
+        for _ in 0..3_000 {
             ticks.tick().await;
             if let Some(messages) = self.read_messages(count).await {
                 return messages;
             }
         }
+        panic!("the stream never got {count} messages");
     }
 
     async fn read_messages(&self, count: u64) -> Option<Vec<StreamMessage>> {
@@ -114,6 +137,21 @@ fn spawn_server(folder: &PathBuf, port: u16) -> Child {
         .stderr(Stdio::null())
         .spawn()
         .unwrap()
+}
+
+fn copy_folder(from: &Path, to: &Path) {
+    std::fs::create_dir_all(to).unwrap();
+    for entry in std::fs::read_dir(from).unwrap().map(Result::unwrap) {
+        if entry.path().is_dir() {
+            copy_folder(&entry.path(), &to.join(entry.file_name()));
+        } else {
+            std::fs::copy(entry.path(), to.join(entry.file_name())).unwrap();
+        }
+    }
+}
+
+fn list_ids(messages: &[StreamMessage]) -> Vec<&str> {
+    messages.iter().map(|message| message.id.as_str()).collect()
 }
 
 async fn publishing_env(
@@ -244,5 +282,91 @@ async fn new_events_are_published_after_a_database_restore_although_their_sequen
     );
 
     tasks.stop().await;
+    server.stop();
+}
+
+#[tokio::test]
+#[ignore = "needs a NATS server: TONGGUAN_TEST_NATS names its program; tests/run all has one"]
+async fn stream_that_is_recreated_between_two_events_gets_each_once_and_in_order() {
+    let mut server = NatsServer::start();
+    let database = tongguan_testkit::databases::sqlite(&migrations()).await;
+    let streams = FakeStreams::default();
+    for kind in ["OPENED", "SUBMITTED", "DECIDED_READY"] {
+        streams.push_case_event(kind);
+    }
+    let tasks = Tasks::new();
+    let _env = publishing_env(&server, &streams, database.clone(), &tasks).await;
+    let before = server.wait_for_messages(3).await;
+
+    // The publisher checks the stream each second, and then waits for this transaction to renew
+    // its lease. It goes on with the third event, without another look at the stream.
+    tokio::time::sleep(Duration::from_millis(300)).await;
+    let mut tx = tongguan_storage::begin(&database).await.unwrap();
+    tokio::time::sleep(Duration::from_millis(1_500)).await;
+    server.recreate_stream("tongguan.>").await;
+    execute!(&mut tx, |connection| sqlx::query(
+        "update broker_cursors set last_sequence = 2"
+    )
+    .execute(&mut **connection))
+    .unwrap();
+    tongguan_storage::commit(tx).await.unwrap();
+
+    assert_eq!(server.wait_for_messages(3).await, before);
+
+    tasks.stop().await;
+    server.stop();
+}
+
+#[tokio::test]
+#[ignore = "needs a NATS server: TONGGUAN_TEST_NATS names its program; tests/run all has one"]
+async fn broker_that_is_restored_while_no_event_occurs_gets_the_events_that_it_lost() {
+    let mut server = NatsServer::start();
+    let backup = server.folder.with_extension("backup");
+    let database = tongguan_testkit::databases::sqlite(&migrations()).await;
+    let streams = FakeStreams::default();
+    streams.push_case_event("OPENED");
+    let tasks = Tasks::new();
+    let _env = publishing_env(&server, &streams, database.clone(), &tasks).await;
+    server.wait_for_messages(1).await;
+    tasks.stop().await;
+    server.restart_after(|folder| copy_folder(folder, &backup));
+
+    streams.push_case_event("SUBMITTED");
+    let tasks = Tasks::new();
+    let _env = publishing_env(&server, &streams, database, &tasks).await;
+    let before = server.wait_for_messages(2).await;
+    server.restart_after(|folder| {
+        std::fs::remove_dir_all(folder).unwrap();
+        std::fs::rename(&backup, folder).unwrap();
+    });
+
+    assert_eq!(
+        list_ids(&server.wait_for_messages(2).await),
+        list_ids(&before)
+    );
+
+    tasks.stop().await;
+    server.stop();
+}
+
+#[tokio::test]
+#[ignore = "needs a NATS server: TONGGUAN_TEST_NATS names its program; tests/run all has one"]
+async fn check_of_the_broker_names_a_stream_that_does_not_take_the_prefix() {
+    let mut server = NatsServer::start();
+    let mut config = Config::default().nats;
+    config.servers = vec![server.address()];
+    server.recreate_stream("cars.*.>").await;
+
+    let mut check = async |prefix: &str| {
+        prefix.clone_into(&mut config.prefix);
+        tongguan_gateway::check_broker_connection(&config, &server.address()).await
+    };
+
+    check("cars").await.unwrap();
+    let error = check("tongguan").await.unwrap_err().to_string();
+    assert!(
+        error.contains("cars.*.>") && error.contains("add tongguan.>"),
+        "{error}"
+    );
     server.stop();
 }

@@ -5,6 +5,7 @@ use async_nats::jetstream::{self, Context};
 use async_nats::{ConnectOptions, ServerAddr};
 use percent_encoding::percent_decode_str;
 
+use super::ensure_stream_takes_prefix;
 use crate::config::NatsConfig;
 
 /// Connects to one of `servers` with the first login among all configured addresses: a cluster has the same users on each server.
@@ -36,14 +37,17 @@ fn parse_addresses(servers: &[String]) -> std::io::Result<Vec<ServerAddr>> {
     servers.iter().map(|server| server.parse()).collect()
 }
 
-/// Logs in at one configured server as the publisher does, and asks JetStream for the stream. Changes nothing.
+/// Logs in at one configured server as the publisher does, and checks the subjects of the stream. Changes nothing.
 pub async fn check_broker_connection(
     config: &NatsConfig,
     server: &str,
 ) -> Result<(), async_nats::Error> {
     let context = connect(config, &[server.to_owned()]).await?;
-    let Err(error) = context.get_stream(&config.stream).await else {
-        return Ok(());
+    let error = match context.get_stream(&config.stream).await {
+        Ok(stream) => {
+            return ensure_stream_takes_prefix(&stream.cached_info().config, &config.prefix);
+        }
+        Err(error) => error,
     };
 
     match error.kind() {

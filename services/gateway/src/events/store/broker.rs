@@ -78,21 +78,40 @@ impl EventStore {
         Ok(oldest.map(OffsetDateTime::from))
     }
 
-    /// Stores how far a tenant's log was published to a stream.
+    /// Stores how far a tenant's log was published to a stream, which then ended at `stream_sequence`.
     pub(crate) async fn store_last_published_sequence(
         &self,
         tenant: &Tenant,
         stream: &str,
         last_sequence: u64,
+        stream_sequence: u64,
     ) -> Result<(), Error> {
-        const SQL: &str = "insert into broker_cursors (tenant_id, stream, last_sequence)
-            values ($1, $2, $3)
-            on conflict (tenant_id) do update set stream = excluded.stream, last_sequence = excluded.last_sequence";
+        const SQL: &str = "insert into broker_cursors (tenant_id, stream, last_sequence, stream_sequence)
+            values ($1, $2, $3, $4)
+            on conflict (tenant_id) do update
+            set stream = excluded.stream, last_sequence = excluded.last_sequence, stream_sequence = excluded.stream_sequence";
 
         execute!(&self.db, |pool| sqlx::query(SQL)
             .bind(tenant.as_str())
             .bind(stream)
             .bind(last_sequence as i64)
+            .bind(stream_sequence as i64)
+            .execute(pool))?;
+        Ok(())
+    }
+
+    /// Deletes the cursors that count messages beyond the end of a stream, because it has lost them.
+    pub(crate) async fn delete_cursors_beyond(
+        &self,
+        stream: &str,
+        stream_sequence: u64,
+    ) -> Result<(), Error> {
+        const SQL: &str = "delete from broker_cursors
+            where stream = $1 and stream_sequence > $2";
+
+        execute!(&self.db, |pool| sqlx::query(SQL)
+            .bind(stream)
+            .bind(stream_sequence as i64)
             .execute(pool))?;
         Ok(())
     }
@@ -174,7 +193,7 @@ mod tests {
         );
 
         store
-            .store_last_published_sequence(&tenant, "TONGGUAN", 1)
+            .store_last_published_sequence(&tenant, "TONGGUAN", 1, 1)
             .await
             .unwrap();
         assert_eq!(
@@ -189,7 +208,7 @@ mod tests {
         );
 
         store
-            .store_last_published_sequence(&tenant, "TONGGUAN", 3)
+            .store_last_published_sequence(&tenant, "TONGGUAN", 3, 3)
             .await
             .unwrap();
         assert_eq!(store.oldest_unpublished_event_time().await.unwrap(), None);
