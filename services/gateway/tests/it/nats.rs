@@ -5,6 +5,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use async_nats::jetstream;
+use futures::StreamExt as _;
 use serde_json::Value;
 use tongguan_gateway::{Config, migrations};
 use tongguan_rpc::Tasks;
@@ -298,11 +299,17 @@ async fn stream_that_is_recreated_between_two_events_gets_each_once_and_in_order
     let _env = publishing_env(&server, &streams, database.clone(), &tasks).await;
     let before = server.wait_for_messages(3).await;
 
-    // The publisher checks the stream each second, and then waits for this transaction to renew
-    // its lease. It goes on with the third event, without another look at the stream.
-    tokio::time::sleep(Duration::from_millis(300)).await;
+    // An idle publisher checks the stream each second, and then waits for this transaction to
+    // renew its lease. It goes on with the third event, without another check.
+    let client = async_nats::connect(server.address()).await.unwrap();
+    let mut checks = client
+        .subscribe("$JS.API.STREAM.INFO.TONGGUAN")
+        .await
+        .unwrap();
+    checks.next().await.unwrap();
     let mut tx = tongguan_storage::begin(&database).await.unwrap();
-    tokio::time::sleep(Duration::from_millis(1_500)).await;
+    let _checked_or_already_waiting =
+        tokio::time::timeout(Duration::from_millis(1_500), checks.next()).await;
     server.recreate_stream("tongguan.>").await;
     execute!(&mut tx, |connection| sqlx::query(
         "update broker_cursors set last_sequence = 2"
