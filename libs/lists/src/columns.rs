@@ -104,6 +104,13 @@ impl Column {
             || !is_word_of_cells && !matches!(&*self.field, "remarks" | "key")
     }
 
+    /// Whether at least half of a sample of the cells pass a test; `None` if all are blank.
+    fn check_most_cells(&self, records: &[Record], passes: impl Fn(&str) -> bool) -> Option<bool> {
+        let cells: Vec<String> = self.non_blank_cells(records).take(FIT_SAMPLE).collect();
+        let passing = cells.iter().filter(|text| passes(text)).count();
+        (!cells.is_empty()).then_some(2 * passing >= cells.len())
+    }
+
     /// The cleaned cells of this column that are not blank.
     fn non_blank_cells<'a>(&self, records: &'a [Record]) -> impl Iterator<Item = String> + use<'a> {
         let index = self.index;

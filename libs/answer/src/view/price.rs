@@ -205,7 +205,7 @@ fn label_landed(price: &LandedPrice, amounts: &str, language: Language) -> Strin
     label_text(&label, amounts, language)
 }
 
-/// What stands in the place of a landed price: its cases, or why there is none. `None` if the car has one.
+/// Describes the cases of a missing landed price, or else the reason why it is missing. `None` if the car has one.
 pub fn describe_price_gap(price: &LandedPrice, language: Language) -> Option<String> {
     if let Some(cases) = describe_cases(&price.landed_cases, language) {
         return Some(label_landed(price, &cases, language));

@@ -103,7 +103,8 @@ impl<'a> MissingFact<'a, '_> {
         while cases.len() + 1 < MAX_CASES
             && let Some(limit) = self.find_limit(&start, above.unwrap_or(lowest), highest)
         {
-            let (least, figure) = (start.estimate.total?.low, limit.at.figure()?);
+            let least = start.estimate.total?.low;
+            let figure = limit.at.figure()?;
             cases.push(TotalCase {
                 above,
                 up_to: Some(limit.value),
@@ -150,7 +151,7 @@ impl<'a> MissingFact<'a, '_> {
         low: Decimal,
         high: Decimal,
     ) -> Option<Limit<'a>> {
-        let figure = start.figure()?;
+        let mut figure = start.figure()?;
 
         // The tariff names the limit that brokers name. The motors of a hybrid move it, and in a battery car it counts another power.
         let named =
@@ -166,7 +167,7 @@ impl<'a> MissingFact<'a, '_> {
         }
 
         // A charge for each cubic centimetre adds up to a jump too, but at no limit. The search then goes on from there.
-        let (mut near, mut figure) = (low + self.step(), figure);
+        let mut near = low + self.step();
         loop {
             let search = OtherTotalSearch {
                 estimator: self.estimator,
@@ -183,7 +184,8 @@ impl<'a> MissingFact<'a, '_> {
             if limit.rises_by(LARGE_RISE) {
                 return Some(limit);
             }
-            (near, figure) = (first_beyond.size()?, jump.amount);
+            near = first_beyond.size()?;
+            figure = jump.amount;
         }
     }
 

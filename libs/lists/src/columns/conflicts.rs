@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use tongguan_language::text;
 
-use super::{Column, ColumnLookup, Columns, FIT_SAMPLE, TableOrigin};
+use super::{Column, ColumnLookup, Columns, TableOrigin};
 use crate::columns::lenient;
 use crate::error::ListError;
 use crate::formats::records::Record;
@@ -164,9 +164,8 @@ impl Columns {
 impl Column {
     /// True if most cells are values of the column's field.
     fn most_cells_fit_field(&self, records: &[Record]) -> bool {
-        let cells: Vec<String> = self.non_blank_cells(records).take(FIT_SAMPLE).collect();
-        let readable = cells.iter().filter(|text| lenient::is_readable(self, text));
-        2 * readable.count() >= cells.len()
+        self.check_most_cells(records, |text| lenient::is_readable(self, text))
+            .unwrap_or(true)
     }
 
     /// True if a car has different values in the two columns.

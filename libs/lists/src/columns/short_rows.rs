@@ -4,7 +4,7 @@
 use tongguan_language::text;
 use tongguan_rules::Fact;
 
-use super::{Column, Columns, FIT_SAMPLE, lenient};
+use super::{Column, Columns, lenient};
 use crate::columns::heading::find_unit;
 use crate::columns::plan::ReadPlan;
 use crate::formats::records::Record;
@@ -89,7 +89,8 @@ impl Columns {
         let misfit = typed
             .iter()
             .position(|column| column.fits_cells(records, 0) == Some(false))?;
-        let (before, after) = (&typed[..misfit], &typed[misfit + 1..]);
+        let before = &typed[..misfit];
+        let after = &typed[misfit + 1..];
         let fits_to_left = |column: &&Column| column.fits_cells(records, places) == Some(true);
         let has_slid = match after {
             [] => fits_to_left(&typed[misfit]),
@@ -110,13 +111,7 @@ impl Column {
             index: self.index.checked_sub(places)?,
             ..self.clone()
         };
-        let cells: Vec<String> = moved.non_blank_cells(records).take(FIT_SAMPLE).collect();
-
-        let fitting = cells
-            .iter()
-            .filter(|text| self.is_usual_value(text))
-            .count();
-        (!cells.is_empty()).then_some(2 * fitting >= cells.len())
+        moved.check_most_cells(records, |text| self.is_usual_value(text))
     }
 
     fn is_usual_value(&self, text: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Tells the size of an engine from other decimals, such as a fuel use or the version of a platform.
 
-use crate::values::phrases::is_non_chinese_letter;
+use crate::values::phrases::{begins_with_word, is_non_chinese_letter};
 
 /// Litres, and the words that stand for them after the size of an engine.
 const ENGINE_WORDS: &str = "l|t|л|升|litre|litres|liter|liters|литра|литров|ltr|td|tl|d|i|turbo|турбо|\
@@ -66,11 +66,9 @@ pub(super) fn has_unit_or_place(before: &str, after: &str, cc: f64) -> bool {
 /// True if the text after a number begins with litres, or with a word about the engine or gearbox.
 fn begins_with_engine_word(after: &str) -> bool {
     let after = after.trim_start_matches([' ', '-', '(']);
-    ENGINE_WORDS.split('|').any(|word| {
-        after.strip_prefix(word).is_some_and(|rest| {
-            !(word.ends_with(is_non_chinese_letter) && rest.starts_with(is_non_chinese_letter))
-        })
-    })
+    ENGINE_WORDS
+        .split('|')
+        .any(|word| begins_with_word(after, word))
 }
 
 /// True if a decimal between these texts in lower case is a fuel use or an acceleration, as in 油耗6.5L.

@@ -142,3 +142,10 @@ fn is_inside_word_or_number(text: &str, position: usize) -> bool {
             || before.is_ascii_digit() && after.is_ascii_digit()
     })
 }
+
+/// True if a text begins with this word, and not with a longer one: "5 minutes" has no "mi".
+pub(crate) fn begins_with_word(text: &str, word: &str) -> bool {
+    text.strip_prefix(word).is_some_and(|rest| {
+        !(word.ends_with(is_non_chinese_letter) && rest.starts_with(is_non_chinese_letter))
+    })
+}

@@ -4,7 +4,7 @@ use tongguan_rules::Fact;
 use tongguan_vocabulary::{PartialDate, find_type_code};
 
 use crate::values::cell::Cell;
-use crate::values::phrases::{is_non_chinese_letter, normalise_case};
+use crate::values::phrases::{begins_with_word, is_non_chinese_letter, normalise_case};
 use crate::values::powertrain::{HYBRID, TextLocation, read_powertrain};
 use crate::values::spelling::normalize;
 use crate::values::units::{DISTANCE, EXACT_POWER, MILE};
@@ -212,11 +212,10 @@ impl NumberInText<'_> {
     /// start of a longer word: "mi" does not match "5 minutes".
     fn following_unit<'u>(&self, units: &[&'u str]) -> Option<&'u str> {
         let after = self.after.strip_prefix([' ', '-']).unwrap_or(self.after);
-        units.iter().copied().find(|unit| {
-            after.strip_prefix(unit).is_some_and(|rest| {
-                !(unit.ends_with(is_non_chinese_letter) && rest.starts_with(is_non_chinese_letter))
-            })
-        })
+        units
+            .iter()
+            .copied()
+            .find(|unit| begins_with_word(after, unit))
     }
 
     /// True if one of these words stands directly before the number.

@@ -66,9 +66,7 @@ impl RowDraft<'_> {
             find_steering_mention(&normalise_case(text)),
             Some(SteeringMention::Side("RIGHT"))
         );
-        let names_restriction = mentions::find_mentions(&cell.text, TextTopic::Anything)
-            .iter()
-            .any(|mention| mention.polarity.is_not_denied());
+        let names_restriction = may_affirm_restriction(&cell.text);
 
         if let Some(guess) = &column.guess {
             self.remember_unread_cell(guess.field, cell.clone());
@@ -90,9 +88,7 @@ impl RowDraft<'_> {
         cells: impl Iterator<Item = &'t str>,
     ) {
         let text = cells.collect::<Vec<_>>().join("; ");
-        let names_restriction = mentions::find_mentions(&text, TextTopic::Anything)
-            .iter()
-            .any(|mention| mention.polarity.is_not_denied());
+        let names_restriction = may_affirm_restriction(&text);
 
         for column in columns {
             self.remember_unread_cell(&column.field, Place::new(&column.heading, ""));
@@ -273,6 +269,12 @@ impl RowDraft<'_> {
                 )
             });
     }
+}
+
+fn may_affirm_restriction(text: &str) -> bool {
+    mentions::find_mentions(text, TextTopic::Anything)
+        .iter()
+        .any(|mention| mention.polarity.is_not_denied())
 }
 
 /// Writes facts and headings as `vehicle.steering=Wheel;trip.price=Cost`, with headings so short that all fit into one text.
