@@ -376,8 +376,7 @@ impl LoadBalancingClient {
         let mut resolved_again = false;
 
         while let Some(replica) = replicas.get(attempt % replicas.len().max(1)) {
-            let request = http::Request::from_parts(head.clone(), message.start_attempt());
-            let error = match replica.send(request).await {
+            let error = match replica.send(head.clone(), &message).await {
                 Ok(response) => return Ok(response),
                 Err(error) => error,
             };

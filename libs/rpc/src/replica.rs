@@ -3,14 +3,17 @@
 //! The kernel accepts connections for a frozen process, and a process without its database still reads calls. So only an
 //! answer to a health check shows that a replica can serve.
 
+use std::convert::Infallible;
 use std::error::Error as _;
+use std::future::pending;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use http::request::Parts;
 use http::{Request, Response, Uri};
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 use tonic::transport::{Channel, Endpoint};
 use tonic_health::pb::HealthCheckRequest;
 use tonic_health::pb::health_check_response::ServingStatus;
@@ -19,10 +22,12 @@ use tower::ServiceExt as _;
 
 use crate::Body;
 use crate::connector::Connector;
-use crate::resend::is_connect_failure;
+use crate::resend::{ReplayableBody, is_connect_failure};
 
 /// A replica is silent if it answers neither a health check nor any call within this time.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
+/// A call whose message is still unsent after this time may wait for a connection that has closed.
+const STRANDED_AFTER: Duration = Duration::from_millis(200);
 
 /// The state of a replica, from the best to the worst for a call.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -83,11 +88,32 @@ impl Replica {
 
     pub(crate) async fn send(
         &self,
-        request: Request<Body>,
+        head: Parts,
+        message: &ReplayableBody,
     ) -> Result<Response<Body>, tonic::transport::Error> {
-        let response = self.channel.clone().oneshot(request).await?;
+        let request = Request::from_parts(head, message.start_attempt());
+        let response = tokio::select! {
+            biased;
+            response = self.channel.clone().oneshot(request) => response?,
+            never = self.release_stranded_call(message) => match never {},
+        };
+
         self.has_answered.store(true, Ordering::Relaxed);
         Ok(response)
+    }
+
+    /// Makes a call fail, and so be sent again, if it is stranded in the queue of a closed connection.
+    ///
+    /// hyper can queue a call just after its connection has closed and emptied that queue. Such a call
+    /// fails only when tonic drops the connection, which it does at the channel's next call. A health
+    /// check is that next call.
+    async fn release_stranded_call(&self, message: &ReplayableBody) -> Infallible {
+        sleep(STRANDED_AFTER).await;
+        if message.is_unsent() {
+            let mut client = HealthClient::new(self.channel.clone());
+            let _any_outcome = Box::pin(client.check(HealthCheckRequest::default())).await;
+        }
+        pending().await
     }
 
     pub(crate) fn health(&self) -> ReplicaHealth {

@@ -53,14 +53,17 @@ impl ReplayableBody {
     /// failed server did not process the call.
     pub(crate) fn may_retry(&self, was_unprocessed: bool) -> bool {
         let mut state = self.lock_state();
-        // No frame was read, so the server cannot have acted. An empty message has no frames, so it may have been sent all the
-        // same.
-        let nothing_was_sent = state.next == 0 && !state.is_fully_sent();
+        let nothing_was_sent = state.is_unsent();
         state.next = 0;
         // A transfer that still runs on the old connection gets no more data.
         state.failed_attempts += 1;
         // `sent` is `None` if the message could not be kept for another attempt.
         state.sent.is_some() && (nothing_was_sent || was_unprocessed)
+    }
+
+    /// True if the current server has not been sent any part of the message.
+    pub(crate) fn is_unsent(&self) -> bool {
+        self.lock_state().is_unsent()
     }
 
     fn lock_state(&self) -> MutexGuard<'_, ReplayState> {
@@ -69,6 +72,12 @@ impl ReplayableBody {
 }
 
 impl ReplayState {
+    /// True if the current attempt has read no frame, so that its server cannot have acted. An empty
+    /// message has no frames, so it may have been sent all the same.
+    fn is_unsent(&self) -> bool {
+        self.next == 0 && !self.is_fully_sent()
+    }
+
     /// True if the current attempt has received the whole message.
     fn is_fully_sent(&self) -> bool {
         let sent = self.sent.as_ref().map_or(0, Vec::len);

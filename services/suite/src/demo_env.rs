@@ -220,6 +220,11 @@ pub fn compare_with_expectation(dossier: &Dossier, outcome: &Outcome) -> Vec<Str
             "the case is {}, expected {}",
             outcome.state, expected.state
         ));
+
+        let case = outcome.case.as_ref();
+        if let Some(cause) = case.and_then(|case| case.parked_because.as_ref()) {
+            differences.push(format!("it waits because {}", cause.message));
+        }
     }
 
     let decision = outcome
