@@ -28,7 +28,8 @@ COPY --from=build --chown=65532:65532 /empty /gateway
 USER 65532
 ENTRYPOINT ["/usr/local/bin/tongguan"]
 
-FROM debian:bookworm-slim AS photos
+# Debian 13, because libheif before 1.18 cannot open the photographs of recent iPhones.
+FROM debian:trixie-slim AS photos
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates tesseract-ocr libheif-examples \
     tesseract-ocr-chi-sim poppler-utils poppler-data fonts-wqy-microhei fonts-urw-base35 && rm -rf /var/lib/apt/lists/*
 COPY --from=build /src/target/dist/tongguan /usr/local/bin/tongguan

@@ -33,7 +33,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/prepare
       - id: restored
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v5
         with:
           path: ${{ env.TONGGUAN_CACHE }}/dependencies
           key: dependencies-
@@ -43,7 +43,7 @@ jobs:
       - id: built
         run: find "$TONGGUAN_CACHE" -path '*/dependencies/*.tar' -printf 'key=dependencies-%f\n' >>"$GITHUB_OUTPUT"
       - if: steps.built.outputs.key && steps.built.outputs.key != steps.restored.outputs.cache-matched-key
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v5
         with:
           path: ${{ env.TONGGUAN_CACHE }}/dependencies
           key: ${{ steps.built.outputs.key }}

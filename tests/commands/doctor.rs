@@ -440,6 +440,36 @@ fn doctor_names_the_package_of_a_missing_photo_program() {
     std::fs::remove_dir_all(folder).unwrap();
 }
 
+#[cfg(unix)]
+#[test]
+fn libheif_before_1_18_is_a_notice_and_no_fault() {
+    let folder = fresh_folder();
+    let converter = folder.join("heif-convert");
+
+    for (version, is_old) in [("1.15.1", true), ("1.18.0", false), ("2.0.0", false)] {
+        let script = format!("#!/bin/sh\necho ' heif-convert  libheif version: {version}' >&2\n");
+        std::fs::write(&converter, script).unwrap();
+        let executable = std::os::unix::fs::PermissionsExt::from_mode(0o755);
+        std::fs::set_permissions(&converter, executable).unwrap();
+
+        let output = tongguan_command(&folder)
+            .args(["doctor", "inspection", "registry"])
+            .env("TONGGUAN_INSPECTION__SERVICE__HEIC_CONVERTER", &converter)
+            .output()
+            .unwrap();
+
+        let findings = String::from_utf8(output.stdout).unwrap();
+        assert!(output.status.success(), "{findings}");
+        assert_eq!(findings.contains("libheif 1.15 "), is_old, "{findings}");
+        assert_eq!(
+            findings.contains("heif-convert starts"),
+            !is_old,
+            "{findings}"
+        );
+    }
+    std::fs::remove_dir_all(folder).unwrap();
+}
+
 #[tokio::test]
 async fn findings_are_in_the_chosen_language() {
     let findings = examine_all(

@@ -273,11 +273,11 @@ rotate_database_password() {
 }
 
 photos_image() { # its stage installs packages, so it needs a base with apt, and the network of this machine
-    local base=$CACHE/containers-debian-1.tar
+    local base=$CACHE/containers-debian-13.tar
     if [[ ! -f $base ]]; then
-        mmdebstrap --variant=minbase bookworm "$work/debian.tar" && mv "$work/debian.tar" "$base" || return 1
+        mmdebstrap --variant=minbase trixie "$work/debian.tar" && mv "$work/debian.tar" "$base" || return 1
     fi
-    podman import "$base" docker.io/library/debian:bookworm-slim &&
+    podman import "$base" docker.io/library/debian:trixie-slim &&
         podman build --network host --build-context "build=$work/built" --file "$work/Dockerfile" --tag localhost/tongguan:photos \
             --target photos "$work/built/empty"
 }

@@ -5,10 +5,10 @@ runs:
   using: composite
   steps:
     # Debian 12 has neither Node 20 nor Helm. The stages install Helm, kubectl and grpcurl with micromamba.
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v5
       with:
         node-version: 20
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -46,9 +46,15 @@ pub struct Jwks(Arc<JwksState>);
 
 static GENERATION: AtomicU64 = AtomicU64::new(0);
 
+/// Most ids of missing keys that one issuer's set remembers. Anybody can send a token with a new one.
+const MAX_MISSING_KEYS: usize = 256;
+
 struct JwksState {
     key_set: RwLock<Arc<KeySet>>,
     refresh_requested: AtomicBool,
+    /// The ids of keys that tokens named in vain or that the issuer withdrew, each with the generation
+    /// of the key set at that time.
+    missing_keys: Mutex<HashMap<String, u64>>,
 }
 
 /// The keys at one time; `generation` is unique in a process.
@@ -78,6 +84,7 @@ impl Jwks {
         Self(Arc::new(JwksState {
             key_set: RwLock::new(Arc::new(key_set)),
             refresh_requested: AtomicBool::new(false),
+            missing_keys: Mutex::default(),
         }))
     }
 
@@ -89,11 +96,21 @@ impl Jwks {
     /// Replaces the keys; an unusable set leaves the old one in place.
     pub fn replace(&self, json: &str) -> Result<(), KeyError> {
         let key_set = Arc::new(KeySet::parse(json)?);
-        *self
-            .0
-            .key_set
-            .write()
-            .unwrap_or_else(PoisonError::into_inner) = key_set;
+        let previous = std::mem::replace(
+            &mut *self
+                .0
+                .key_set
+                .write()
+                .unwrap_or_else(PoisonError::into_inner),
+            Arc::clone(&key_set),
+        );
+
+        let withdrawn = previous
+            .keys
+            .keys()
+            .filter(|kid| key_set.find(kid).is_none());
+        self.lock_missing_keys()
+            .extend(withdrawn.map(|kid| (kid.clone(), previous.generation)));
         Ok(())
     }
 
@@ -105,6 +122,31 @@ impl Jwks {
     /// Notes that a token named an unknown key, so that the key set is fetched again soon.
     pub(crate) fn request_refresh(&self) {
         self.0.refresh_requested.store(true, Ordering::Relaxed);
+    }
+
+    /// True if the set lacks this key, and has not been fetched since a token first named the key. The
+    /// issuer may have just begun to use it.
+    pub(crate) fn may_be_new_key(&self, kid: &str) -> bool {
+        let key_set = self.key_set();
+        if key_set.find(kid).is_some() {
+            return false;
+        }
+
+        let mut missing_keys = self.lock_missing_keys();
+        if missing_keys.len() >= MAX_MISSING_KEYS {
+            missing_keys.clear();
+        }
+        let first_missed_in = missing_keys
+            .entry(kid.to_owned())
+            .or_insert(key_set.generation);
+        *first_missed_in == key_set.generation
+    }
+
+    fn lock_missing_keys(&self) -> MutexGuard<'_, HashMap<String, u64>> {
+        self.0
+            .missing_keys
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(crate) fn key_set(&self) -> Arc<KeySet> {

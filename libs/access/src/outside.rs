@@ -60,6 +60,16 @@ impl ClaimNames {
         let scope = names_in_claim(claims.get("scope")).join(" ");
         claims.insert("scope".to_owned(), scope.into());
 
+        // The custom claims of Microsoft Entra ID can only be texts and lists of texts.
+        for name in ["tenant", "org", "person", "region"] {
+            if let Some(claim) = claims.get_mut(name) {
+                unwrap_single_text(claim);
+            }
+        }
+        if let Some(person) = claims.get_mut("person") {
+            parse_boolean_text(person);
+        }
+
         if claims.get("region").is_some_and(|region| region == "") {
             claims.remove("region");
         }
@@ -71,6 +81,24 @@ impl ClaimNames {
         // `nbf` is optional in RFC 7519, and most issuers leave it out.
         claims.entry("nbf").or_insert_with(|| 0.into());
         claims.into()
+    }
+}
+
+/// Replaces a list of one text by that text. Any other list stays, and the token is then refused: an
+/// empty one must not count as a missing `org`, which would let its holder see all exporters.
+fn unwrap_single_text(claim: &mut Value) {
+    if let Some([Value::String(text)]) = claim.as_array().map(Vec::as_slice)
+        && !text.is_empty()
+    {
+        *claim = text.as_str().into();
+    }
+}
+
+/// Replaces the texts "true" and "false", in any case, by their values.
+fn parse_boolean_text(claim: &mut Value) {
+    let text = claim.as_str().map(str::to_ascii_lowercase);
+    if let Some(value) = text.and_then(|text| text.parse::<bool>().ok()) {
+        *claim = value.into();
     }
 }
 

@@ -30,8 +30,8 @@ pub enum Refusal {
     /// The key is unknown, or the signature is wrong.
     #[error("the token is not signed with a trusted key")]
     Signature,
-    /// The keys of the token's issuer were never fetched, so nothing is known about the token.
-    #[error("the keys of the token's issuer {0:?} could not be fetched yet: retry later")]
+    /// The issuer's keys were not fetched since the token's key was first seen, so nothing is known about the token.
+    #[error("the token's key has not been fetched from its issuer {0:?} yet: retry later")]
     NoKeys(String),
     /// The issuer in the token does not own the key.
     #[error(

@@ -145,7 +145,7 @@ fn verify_and_read_claims(issuers: &[Issuer], token: &str) -> Result<SignedClaim
             issuer.keys.request_refresh();
         }
     }
-    Err(refusal_if_issuer_has_no_keys(issuers, &token).unwrap_or(refusal))
+    Err(refusal_if_key_may_be_new(issuers, &token).unwrap_or(refusal))
 }
 
 /// Reads a token that a service has signed with its own key.
@@ -165,14 +165,16 @@ fn verify_service_signed_token(
     })
 }
 
-/// Returns a temporary refusal if the token names an issuer whose keys were not fetched yet. Such a token may well be valid.
-fn refusal_if_issuer_has_no_keys(issuers: &[Issuer], token: &Token<'_>) -> Option<Refusal> {
+/// Returns a temporary refusal if the token names an outside issuer whose keys must be fetched
+/// first. Such a token may well be valid.
+fn refusal_if_key_may_be_new(issuers: &[Issuer], token: &Token<'_>) -> Option<Refusal> {
     let claims: serde_json::Value = token.claims().ok()?;
     let name = claims["iss"].as_str()?;
 
     issuers
         .iter()
-        .any(|issuer| issuer.keys.is_empty() && issuer.name == name)
+        .skip(OWN_ISSUER_INDEX + 1)
+        .any(|issuer| issuer.name == name && issuer.keys.may_be_new_key(&token.header.kid))
         .then(|| Refusal::NoKeys(name.to_owned()))
 }
 

@@ -17,7 +17,7 @@ pub struct Bucket {
     pub region: String,
     /// Prefix of all object names, such as `inspection`.
     pub prefix: String,
-    /// Access key id. If empty, requests are signed by the identity of the machine or pod, or by a mounted cluster token.
+    /// Access key id. Only at Amazon may it be empty: the identity of the machine or pod then signs.
     pub access_key_id: String,
     /// Secret key of `access_key_id`.
     pub secret_key: String,

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use object_store::aws::{AmazonS3, AmazonS3Builder, Checksum};
+use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey, Checksum};
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
 use object_store::{
@@ -29,8 +29,10 @@ const HOST_STYLE_DOMAINS: [&str; 6] = [
     ".ivolces.com",
 ];
 
-/// Timeout of one request to a bucket, and of all its retries together.
+/// Timeout of a request to a bucket with all its retries, without the time for a file's bytes.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
+/// The slowest transfer that does not time out: about 1 Mbit/s.
+const MIN_BYTES_PER_SECOND: u64 = 128 * 1024;
 
 /// The folder or the bucket cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -47,7 +49,7 @@ pub struct FileStore {
 #[derive(Debug, Clone)]
 enum Backend {
     Folder(PathBuf),
-    Bucket(Arc<AmazonS3>),
+    Bucket(Arc<dyn ObjectStore>),
 }
 
 /// Address of a bucket, and how requests are sent there.
@@ -105,6 +107,55 @@ fn requires_bucket_in_host(endpoint: &str) -> bool {
         .any(|domain| host.ends_with(domain))
 }
 
+/// Sets the credentials, addresses and retries of a bucket's client.
+fn configure_client(bucket: &Bucket) -> AmazonS3Builder {
+    let client = ClientOptions::new()
+        .with_allow_http(bucket.endpoint.starts_with("http://"))
+        .with_connect_timeout(Duration::from_secs(5))
+        // The client has one timeout for all sizes, so `FileStore` sets its own.
+        .with_timeout_disabled();
+    let retry = RetryConfig {
+        max_retries: 3,
+        retry_timeout: REQUEST_TIMEOUT,
+        ..RetryConfig::default()
+    };
+
+    // Without a key, the machine's identity at Amazon signs: the role of an instance or pod, or a mounted cluster token.
+    let with_credentials = if bucket.access_key_id.is_empty() {
+        AmazonS3Builder::from_env()
+    } else {
+        AmazonS3Builder::new()
+            .with_access_key_id(&bucket.access_key_id)
+            .with_secret_access_key(&bucket.secret_key)
+    };
+    let mut builder = with_credentials
+        .with_bucket_name(&bucket.name)
+        .with_region(&bucket.region)
+        .with_client_options(client)
+        // Not every store supports the request that deletes several objects.
+        .with_disable_bulk_delete(true)
+        .with_retry(retry);
+
+    let address = BucketAddress::for_bucket(bucket);
+    if let Some(endpoint) = address.endpoint {
+        // The client's default address for exchanging a cluster token does not exist in China.
+        let sts = AmazonS3ConfigKey::StsEndpoint;
+        if endpoint.ends_with(".amazonaws.com.cn") && builder.get_config_value(&sts).is_none() {
+            let region = &bucket.region;
+            builder = builder.with_config(sts, format!("https://sts.{region}.amazonaws.com.cn"));
+        }
+
+        builder = builder
+            .with_endpoint(endpoint)
+            .with_virtual_hosted_style_request(address.by_host);
+    }
+    if !address.by_host {
+        // Have the store verify each upload by its SHA-256. Not all stores that need the bucket in the host support this.
+        builder = builder.with_checksum_algorithm(Checksum::SHA256);
+    }
+    builder
+}
+
 fn store_error(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> StoreError {
     StoreError(error.into())
 }
@@ -123,45 +174,9 @@ impl FileStore {
 
     /// Creates a store in a bucket. Sends no request yet.
     pub fn in_bucket(bucket: &Bucket) -> Result<Self, StoreError> {
-        let client = ClientOptions::new()
-            .with_allow_http(bucket.endpoint.starts_with("http://"))
-            .with_connect_timeout(Duration::from_secs(5))
-            .with_timeout(REQUEST_TIMEOUT);
-        let retry = RetryConfig {
-            max_retries: 3,
-            retry_timeout: REQUEST_TIMEOUT,
-            ..RetryConfig::default()
-        };
-
-        // Without a key, the machine's own identity signs: the role of an instance or pod, or a mounted cluster token.
-        let with_credentials = if bucket.access_key_id.is_empty() {
-            AmazonS3Builder::from_env()
-        } else {
-            AmazonS3Builder::new()
-                .with_access_key_id(&bucket.access_key_id)
-                .with_secret_access_key(&bucket.secret_key)
-        };
-        let mut builder = with_credentials
-            .with_bucket_name(&bucket.name)
-            .with_region(&bucket.region)
-            .with_client_options(client)
-            // Not every store supports the request that deletes several objects.
-            .with_disable_bulk_delete(true)
-            .with_retry(retry);
-
-        let address = BucketAddress::for_bucket(bucket);
-        if let Some(endpoint) = address.endpoint {
-            builder = builder
-                .with_endpoint(endpoint)
-                .with_virtual_hosted_style_request(address.by_host);
-        }
-        if !address.by_host {
-            // Have the store verify each upload by its SHA-256. Not all stores that need the bucket in the host support this.
-            builder = builder.with_checksum_algorithm(Checksum::SHA256);
-        }
-
+        let client = configure_client(bucket).build().map_err(store_error)?;
         Ok(Self {
-            backend: Backend::Bucket(Arc::new(builder.build().map_err(store_error)?)),
+            backend: Backend::Bucket(Arc::new(client)),
             prefix: bucket.prefix.clone(),
         })
     }
@@ -180,7 +195,7 @@ impl FileStore {
         let size = bytes.len() as u64;
         let store = self.open_backend()?;
 
-        match store.head(&path).await {
+        match self.limit_time(0, store.head(&path)).await {
             // An object with this name and size has the same bytes; another size means an incomplete object.
             Ok(existing) if existing.size == size => return Ok(()),
             // Without permission to list the bucket, a missing object gives PermissionDenied.
@@ -195,11 +210,13 @@ impl FileStore {
         if matches!(self.backend, Backend::Bucket(_)) {
             options.attributes = Attributes::from_iter([(Attribute::ContentType, media_type)]);
         }
-        store
-            .put_opts(&path, PutPayload::from(bytes), options)
-            .await
-            .map(drop)
-            .map_err(store_error)
+        self.limit_time(
+            size,
+            store.put_opts(&path, PutPayload::from(bytes), options),
+        )
+        .await
+        .map(drop)
+        .map_err(store_error)
     }
 
     /// Writes, reads and deletes a test object.
@@ -208,16 +225,15 @@ impl FileStore {
         let store = self.open_backend()?;
         let text = Bytes::from_static(b"tongguan doctor");
 
-        store
-            .put(&path, text.clone().into())
-            .await
-            .map_err(store_error)?;
+        let round_trip = async {
+            store.put(&path, text.clone().into()).await?;
+            let read_back = store.get(&path).await?.bytes().await?;
+            store.delete(&path).await?;
+            Ok(read_back)
+        };
+        let read_back = self.limit_time(0, round_trip).await.map_err(store_error)?;
 
-        let read = store.get(&path).await.map_err(store_error)?;
-        let same = read.bytes().await.map_err(store_error)? == text;
-        store.delete(&path).await.map_err(store_error)?;
-
-        if same {
+        if read_back == text {
             Ok(())
         } else {
             Err(store_error(
@@ -228,27 +244,46 @@ impl FileStore {
 
     /// Reads bytes by their hash.
     pub async fn get(&self, tenant: &Tenant, sha256: &str) -> Result<Bytes, StoreError> {
+        let path = self.object_path(tenant, sha256);
+        let store = self.open_backend()?;
+
         let object = self
-            .open_backend()?
-            .get(&self.object_path(tenant, sha256))
-            .await;
-        object
-            .map_err(store_error)?
-            .bytes()
+            .limit_time(0, store.get(&path))
+            .await
+            .map_err(store_error)?;
+        self.limit_time(object.meta.size, object.bytes())
             .await
             .map_err(store_error)
     }
 
     /// Deletes the bytes with this hash. A missing object is no error.
     pub async fn delete(&self, tenant: &Tenant, sha256: &str) -> Result<(), StoreError> {
-        match self
-            .open_backend()?
-            .delete(&self.object_path(tenant, sha256))
-            .await
-        {
+        let path = self.object_path(tenant, sha256);
+        let store = self.open_backend()?;
+
+        match self.limit_time(0, store.delete(&path)).await {
             Ok(()) | Err(object_store::Error::NotFound { .. }) => Ok(()),
             Err(error) => Err(store_error(error)),
         }
+    }
+
+    /// Fails a request to a bucket that takes too long for `size` bytes. A folder has no timeout.
+    async fn limit_time<T>(
+        &self,
+        size: u64,
+        request: impl Future<Output = object_store::Result<T>>,
+    ) -> object_store::Result<T> {
+        if matches!(self.backend, Backend::Folder(_)) {
+            return request.await;
+        }
+
+        let seconds = REQUEST_TIMEOUT.as_secs() + size / MIN_BYTES_PER_SECOND;
+        tokio::time::timeout(Duration::from_secs(seconds), request)
+            .await
+            .map_err(|_| object_store::Error::Generic {
+                store: "S3",
+                source: format!("the request timed out after {seconds} seconds").into(),
+            })?
     }
 
     /// The name of an object: `prefix/tenant/ab/abcd…`. The first two digits of the hash keep folders small.
@@ -272,7 +307,71 @@ impl FileStore {
 
 #[cfg(test)]
 mod tests {
+    use object_store::ClientConfigKey;
+    use object_store::memory::InMemory;
+    use object_store::throttle::{ThrottleConfig, ThrottledStore};
+
     use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn large_file_may_take_longer_than_a_small_one() {
+        let throttle = ThrottleConfig {
+            wait_put_per_call: Duration::from_secs(40),
+            // 4 MiB take 42 seconds.
+            wait_get_per_byte: Duration::from_micros(10),
+            ..ThrottleConfig::default()
+        };
+        let store = FileStore {
+            backend: Backend::Bucket(Arc::new(ThrottledStore::new(InMemory::new(), throttle))),
+            prefix: String::new(),
+        };
+        let tenant = "acme".parse().unwrap();
+        let large = Bytes::from(vec![7; 4 << 20]);
+
+        let small = store
+            .put(&tenant, "aa01", "image/png", large.slice(..1_000))
+            .await;
+        store
+            .put(&tenant, "aa02", "image/png", large.clone())
+            .await
+            .unwrap();
+
+        let error = small.unwrap_err().to_string();
+        assert!(error.contains("timed out after 20 seconds"), "{error}");
+        assert_eq!(store.get(&tenant, "aa02").await.unwrap(), large);
+        let timeout = AmazonS3ConfigKey::Client(ClientConfigKey::Timeout);
+        assert_eq!(
+            configure_client(&Bucket::default()).get_config_value(&timeout),
+            None
+        );
+    }
+
+    #[test]
+    fn cluster_token_is_exchanged_in_china_only_for_amazons_buckets_there() {
+        for (region, endpoint, expected) in [
+            (
+                "cn-north-1",
+                "",
+                Some("https://sts.cn-north-1.amazonaws.com.cn"),
+            ),
+            ("eu-west-1", "", None),
+            (
+                "cn-north-4",
+                "https://obs.cn-north-4.myhuaweicloud.com",
+                None,
+            ),
+        ] {
+            let client = configure_client(&Bucket {
+                region: region.to_owned(),
+                endpoint: endpoint.to_owned(),
+                access_key_id: "key".to_owned(),
+                ..Bucket::default()
+            });
+
+            let sts = client.get_config_value(&AmazonS3ConfigKey::StsEndpoint);
+            assert_eq!(sts.as_deref(), expected, "{region}");
+        }
+    }
 
     #[test]
     fn bucket_addressing_setting_overrides_the_providers_default() {

@@ -83,9 +83,7 @@ impl Program {
         const KNOWN_PATHS: [&str; 2] = ["/usr/bin/tesseract", "/usr/bin/heif-convert"];
 
         match Self::find(name, Isolation::Confined) {
-            Some(program)
-                if KNOWN_PATHS.map(Path::new).contains(&&*program.path) && can_confine().await =>
-            {
+            Some(program) if is_among(&program.path, &KNOWN_PATHS) && can_confine().await => {
                 program
             }
             _ => Self {
@@ -154,6 +152,18 @@ impl Program {
     }
 }
 
+/// True if `path` leads to the same file as one of `candidates`. Either may be a link: `/bin` is one to
+/// `/usr/bin`, and from libheif 1.18 `heif-convert` is one to `heif-dec`.
+fn is_among(path: &Path, candidates: &[impl AsRef<Path>]) -> bool {
+    let Ok(file) = path.canonicalize() else {
+        return false;
+    };
+    candidates
+        .iter()
+        .filter_map(|candidate| candidate.as_ref().canonicalize().ok())
+        .any(|candidate| candidate == file)
+}
+
 /// Keeps the first `max_bytes` of a pipe, and drops the rest, so that its writer does not block.
 async fn read_start(pipe: Option<impl AsyncRead + Unpin>, max_bytes: u64) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
@@ -186,4 +196,27 @@ pub(crate) async fn can_confine() -> bool {
         }
     };
     matches!(CAN_CONFINE.get_or_try_init(probe).await, Ok(true))
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::os::unix::fs::symlink;
+
+    use super::*;
+
+    #[test]
+    fn known_program_is_recognised_through_links() {
+        let root = tempfile::tempdir().unwrap();
+        let path = |name: &str| root.path().join(name);
+        std::fs::create_dir(path("usr-bin")).unwrap();
+        std::fs::write(path("usr-bin/heif-dec"), "").unwrap();
+        std::fs::write(path("usr-bin/other"), "").unwrap();
+        symlink("heif-dec", path("usr-bin/heif-convert")).unwrap();
+        symlink("usr-bin", path("bin")).unwrap();
+        let known = [path("usr-bin/missing"), path("usr-bin/heif-convert")];
+
+        assert!(is_among(&path("bin/heif-convert"), &known));
+        assert!(!is_among(&path("bin/other"), &known));
+        assert!(!is_among(&path("bin/missing"), &known));
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::{Value, json};
 use tongguan::Settings;
 use tongguan_runtime::config::Layers;
 
@@ -45,6 +46,29 @@ fn keycloak_example_is_a_valid_configuration() {
     let issuer = settings.unwrap().settings.access.issuers.remove(0);
     assert_eq!(issuer.roles_claim, "realm_access.roles");
     tongguan_runtime::issuers::KeySetRefresher::new(&issuer).unwrap();
+}
+
+#[test]
+fn keycloak_users_cannot_edit_the_attributes_that_become_claims() {
+    let realm: Value = serde_json::from_str(&read_file("deploy/keycloak-realm.json")).unwrap();
+    let provider = &realm["components"]["org.keycloak.userprofile.UserProfileProvider"][0];
+    let profile = provider["config"]["kc.user.profile.config"][0].as_str();
+    let profile: Value = serde_json::from_str(profile.unwrap()).unwrap();
+
+    let mappers = realm["clients"][0]["protocolMappers"].as_array().unwrap();
+    let in_claims: Vec<_> = mappers
+        .iter()
+        .filter_map(|mapper| mapper["config"]["user.attribute"].as_str())
+        .collect();
+    let attributes = profile["attributes"].as_array().unwrap();
+    let for_administrators: Vec<_> = attributes
+        .iter()
+        .filter(|attribute| attribute["permissions"]["edit"] == json!(["admin"]))
+        .filter_map(|attribute| attribute["name"].as_str())
+        .collect();
+
+    assert_eq!(in_claims, ["tenant", "credit_code"]);
+    assert_eq!(for_administrators, in_claims);
 }
 
 #[test]

@@ -279,14 +279,23 @@ async fn key_rotation_accepts_the_new_key_and_refuses_the_old() {
     let old = outside(&env.outside);
     assert_eq!(access.verify(&old).unwrap().subject, "li");
 
-    let new_key = generate_key().unwrap();
-    assert_eq!(access.verify(&outside(&new_key)), Err(Refusal::Signature));
+    let (new_key, forged_key) = (generate_key().unwrap(), generate_key().unwrap());
+    for key in [&new_key, &new_key, &forged_key] {
+        assert_eq!(
+            access.verify(&outside(key)),
+            Err(Refusal::NoKeys(OUTSIDE.into()))
+        );
+    }
     assert!(
         keys.take_refresh_request(),
         "a key that is not here is asked for"
     );
     keys.replace(&jwks_of(&new_key)).unwrap();
     assert_eq!(access.verify(&outside(&new_key)).unwrap().subject, "li");
+    assert_eq!(
+        access.verify(&outside(&forged_key)),
+        Err(Refusal::Signature)
+    );
     assert_eq!(
         access.verify(&old),
         Err(Refusal::Signature),

@@ -112,6 +112,47 @@ fn scope_claim_adds_only_scopes_that_the_operator_made_grantable() {
 }
 
 #[test]
+fn claims_may_be_texts_and_lists_of_one_text() {
+    let env = test_env();
+    let code = "91120118MA8TGD001F";
+
+    for (person, is_person) in [
+        (json!("true"), true),
+        (json!(["True"]), true),
+        (json!("false"), false),
+    ] {
+        let claims = json!({"tenant": ["acme"], "org": [code], "person": person, "region": ["KZ"]});
+
+        let caller = verified_caller(&env, &env.access, &claims);
+
+        assert_eq!(caller.tenant, tenant("acme"));
+        assert_eq!(caller.organisation.as_deref(), Some(code));
+        assert_eq!(caller.region.as_deref(), Some("KZ"));
+        assert_eq!(caller.person, is_person, "{person}");
+    }
+}
+
+#[test]
+fn claim_without_one_clear_value_refuses_the_token() {
+    let env = test_env();
+
+    for claims in [
+        json!({"org": []}),
+        json!({"org": [""]}),
+        json!({"org": [null]}),
+        json!({"org": ["91120118MA8TGD001F", "91120118MA8TGD011G"]}),
+        json!({"person": "yes"}),
+    ] {
+        let outcome = env.access.verify(&token(&env, &claims));
+
+        assert!(
+            matches!(outcome, Err(Refusal::Claims(_))),
+            "{claims}: {outcome:?}"
+        );
+    }
+}
+
+#[test]
 fn officer_role_is_dropped_if_the_identity_provider_may_not_grant_it() {
     let env = test_env();
     let mut provider = provider(&env);

@@ -107,6 +107,7 @@ cli-doctor-vin-reader = reader of VIN plates
 cli-doctor-type-vins = inspectors must type each VIN
 cli-doctor-heic-converter = converter of HEIC photographs
 cli-doctor-heic-unseen = photographs from iPhones are stored, but most browsers cannot show them
+cli-doctor-old-libheif = libheif { $version } cannot open photographs from recent iPhones. They are stored, but most browsers cannot show them. Install libheif 1.18 or later, which Debian 13 and the image `photos` have.
 cli-doctor-program-starts = { $program } starts
 cli-doctor-program-fails = { $program } does not start ({ $error }), so { $consequence_if_missing }: { $advice }
 cli-doctor-scan-viewer = viewer of PDF scans

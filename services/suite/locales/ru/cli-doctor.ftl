@@ -107,6 +107,7 @@ cli-doctor-vin-reader = чтение табличек VIN
 cli-doctor-type-vins = инспекторам придётся вводить каждый VIN
 cli-doctor-heic-converter = конвертер фотографий HEIC
 cli-doctor-heic-unseen = фотографии с iPhone сохраняются, но большинство браузеров их не покажет
+cli-doctor-old-libheif = libheif { $version } не открывает фотографии с новых iPhone. Они сохраняются, но большинство браузеров их не покажет. Установите libheif 1.18 или новее: такая версия есть в Debian 13 и в образе `photos`.
 cli-doctor-program-starts = { $program } запускается
 cli-doctor-program-fails = { $program } не запускается ({ $error }), поэтому { $consequence_if_missing }: { $advice }
 cli-doctor-scan-viewer = просмотр сканов PDF

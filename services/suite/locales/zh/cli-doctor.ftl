@@ -107,6 +107,7 @@ cli-doctor-vin-reader = 车架号铭牌识别
 cli-doctor-type-vins = 检测员须手工输入每个车架号
 cli-doctor-heic-converter = HEIC 照片转换
 cli-doctor-heic-unseen = iPhone 照片可以保存，但多数浏览器无法显示
+cli-doctor-old-libheif = libheif { $version } 无法打开较新 iPhone 拍摄的照片。照片可以保存，但多数浏览器无法显示。请安装 libheif 1.18 或更高版本，Debian 13 和镜像 `photos` 均已提供。
 cli-doctor-program-starts = { $program } 可以启动
 cli-doctor-program-fails = { $program } 无法启动（{ $error }），因此{ $consequence_if_missing }：{ $advice }
 cli-doctor-scan-viewer = PDF 扫描件查看

@@ -1,5 +1,6 @@
 //! Checks the programs that run on photographs and scans.
 
+use std::io;
 use std::process::{Command, Stdio};
 
 use tongguan_language::Language;
@@ -9,40 +10,21 @@ use super::Finding;
 use crate::Settings;
 use crate::texts::text;
 
+/// Older versions refuse the photographs of recent iPhones (strukturag/libheif, issue 1190).
+const MIN_LIBHEIF_VERSION: (u32, u32) = (1, 18);
+
 /// Checks the reader of VIN plates and the converter of HEIC. The service works without them, so neither is a fault.
 pub(super) fn check_photo_programs(settings: &Settings, language: Language) -> [Finding; 2] {
     let config = &settings.inspection.service;
     [
-        check_program_starts(
-            text!(language, "cli-doctor-vin-reader"),
-            &config.vin_reader,
-            text!(language, "cli-doctor-type-vins"),
-            "tesseract-ocr",
-            language,
-        ),
-        check_program_starts(
-            text!(language, "cli-doctor-heic-converter"),
-            &config.heic_converter,
-            text!(language, "cli-doctor-heic-unseen"),
-            "libheif-examples",
-            language,
-        ),
+        check_vin_reader(&config.vin_reader, language),
+        check_heic_converter(&config.heic_converter, language),
     ]
 }
 
-fn check_program_starts(
-    checked_part: &str,
-    program: &str,
-    consequence_if_missing: &str,
-    debian_package: &str,
-    language: Language,
-) -> Finding {
-    let outcome = Command::new(program)
-        .arg("--version")
-        .stdin(Stdio::null())
-        .output();
-
-    match outcome {
+fn check_vin_reader(program: &str, language: Language) -> Finding {
+    let checked_part = text!(language, "cli-doctor-vin-reader");
+    match run_program(program, "--version") {
         Ok(_) => Finding::passed(
             checked_part,
             text!(language, "cli-doctor-program-starts", program = program),
@@ -54,11 +36,61 @@ fn check_program_starts(
                 "cli-doctor-program-fails",
                 program = format!("{program:?}"),
                 error = error.to_string(),
-                consequence_if_missing = consequence_if_missing,
-                advice = advise_to_install(debian_package, language)
+                consequence_if_missing = text!(language, "cli-doctor-type-vins"),
+                advice = advise_to_install("tesseract-ocr", language)
             ),
         ),
     }
+}
+
+fn check_heic_converter(program: &str, language: Language) -> Finding {
+    let checked_part = text!(language, "cli-doctor-heic-converter");
+    // libheif 1.15 has no `--version`, but the help of every version names it.
+    let help = match run_program(program, "--help") {
+        Ok(help) => help,
+        Err(error) => {
+            let message = text!(
+                language,
+                "cli-doctor-program-fails",
+                program = format!("{program:?}"),
+                error = error.to_string(),
+                consequence_if_missing = text!(language, "cli-doctor-heic-unseen"),
+                advice = advise_to_install("libheif-examples", language)
+            );
+            return Finding::notice(checked_part, message);
+        }
+    };
+
+    match parse_libheif_version(&help) {
+        Some((major, minor)) if (major, minor) < MIN_LIBHEIF_VERSION => Finding::notice(
+            checked_part,
+            text!(
+                language,
+                "cli-doctor-old-libheif",
+                version = format!("{major}.{minor}")
+            ),
+        ),
+        _ => Finding::passed(
+            checked_part,
+            text!(language, "cli-doctor-program-starts", program = program),
+        ),
+    }
+}
+
+/// Returns all that a program prints, whatever its exit status.
+fn run_program(program: &str, argument: &str) -> io::Result<String> {
+    let output = Command::new(program)
+        .arg(argument)
+        .stdin(Stdio::null())
+        .output()?;
+    Ok(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+/// The major and minor version in the help of `heif-convert`; `None` for another converter.
+fn parse_libheif_version(help: &str) -> Option<(u32, u32)> {
+    let (_, version) = help.split_once("libheif version: ")?;
+    let mut numbers = version.split('.').map(str::parse);
+    Some((numbers.next()?.ok()?, numbers.next()?.ok()?))
 }
 
 /// Starts the programs for scans as clearance does. The service works without them, so none is a fault.
