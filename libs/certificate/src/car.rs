@@ -63,12 +63,13 @@ pub struct Comparison {
 /// Compares all values that were read on the car with the record.
 pub fn compare(record: &Record, seen: &SeenOnCar) -> Vec<Comparison> {
     let car = &record.vehicle;
+    let colour = car.stated_colour().unwrap_or_default();
     let engine_tail = car.engine_tail.as_deref().unwrap_or_default();
     let battery_tail = car.battery_tail.as_deref().unwrap_or_default();
 
     [
         compare_field("vin", car.vin.as_str(), &seen.vin, compare_vins),
-        compare_field("colour", &car.colour, &seen.colour, compare_colours),
+        compare_field("colour", colour, &seen.colour, compare_colours),
         compare_field(
             "engine_tail",
             engine_tail,

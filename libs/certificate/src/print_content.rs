@@ -255,7 +255,10 @@ pub(crate) fn car_fields(record: &Record, details: &PrintDetails<'_>) -> Vec<Lab
             Some(make_in_two_scripts(&car.make)),
         ),
         (message!("certificate-model"), Some(car.model.clone())),
-        (message!("certificate-colour"), Some(car.colour.clone())),
+        (
+            message!("certificate-colour"),
+            car.stated_colour().map(str::to_owned),
+        ),
         (
             message!("certificate-model-year"),
             car.model_year.map(|year| year.to_string()),
@@ -356,12 +359,10 @@ pub(crate) fn summarise_record(
     escape: fn(&str) -> String,
 ) -> String {
     let car = &record.vehicle;
-    let description = format!(
-        "{} {}, {}",
-        make_in_two_scripts(&car.make),
-        car.model,
-        car.colour
-    );
+    let mut description = format!("{} {}", make_in_two_scripts(&car.make), car.model);
+    if let Some(colour) = car.stated_colour() {
+        description.extend([", ", colour]);
+    }
     let outcome = match record.decision.outcome {
         Outcome::Permitted => message!("certificate-summary-permitted"),
         Outcome::Conditional => message!("certificate-summary-conditional"),

@@ -68,7 +68,7 @@ pub struct Vehicle {
     pub make: String,
     /// Model, 1–60 bytes.
     pub model: String,
-    /// Colour as on the registration certificate, 1–30 bytes.
+    /// Colour as on the registration certificate, 1–30 bytes; a dash if none is known.
     pub colour: String,
     /// Model year, 1886–2199, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -87,6 +87,11 @@ pub struct Vehicle {
 }
 
 impl Vehicle {
+    /// The colour, or `None` if the certificate states none. The signed format then has a dash.
+    pub fn stated_colour(&self) -> Option<&str> {
+        Some(self.colour.as_str()).filter(|colour| *colour != "-")
+    }
+
     /// SHA-256 over salt ‖ VIN (17 ASCII bytes): the only data about the car in the public log.
     pub fn vin_digest(&self) -> Digest {
         Digest::of_parts(&[&self.vin_salt.0, self.vin.as_str().as_bytes()])

@@ -12,12 +12,16 @@ use http_body_util::{BodyStream, StreamBody};
 use prost_reflect::MethodDescriptor;
 use prost_reflect::prost_types::method_options::IdempotencyLevel;
 use tokio_util::sync::{CancellationToken, DropGuard};
+use tongguan_vocabulary::ReplayFlag;
 use tonic::{Code, Status};
 use tower::Service;
 use tracing::Instrument;
 
 use crate::metrics::CallMetricsRecorder;
 use crate::{Body, Tasks, deadline, malformed, trace};
+
+/// The header of a response that repeats, wholly or in part, that of an earlier call with the same key.
+pub const REPLAYED_HEADER: &str = "idempotent-replayed";
 
 /// Wraps a generated server, so that both transports behave alike. For in-process calls, tonic enforces no `grpc-timeout`, and a
 /// handler's panic would reach the caller.
@@ -55,6 +59,8 @@ where
             return Box::pin(async { Ok(report_panic().into_http()) });
         };
 
+        let call = mark_if_replayed(call);
+
         let guarded =
             async move {
                 let handling = async move {
@@ -84,6 +90,19 @@ where
             };
         Box::pin(guarded.instrument(span))
     }
+}
+
+/// Adds [`REPLAYED_HEADER`] to a response that the storage found under the request's idempotency key.
+async fn mark_if_replayed(
+    call: impl Future<Output = Result<http::Response<Body>, Infallible>>,
+) -> Result<http::Response<Body>, Infallible> {
+    let (Ok(mut response), is_replayed) = ReplayFlag::watch(call).await;
+    if is_replayed {
+        response
+            .headers_mut()
+            .insert(REPLAYED_HEADER, http::HeaderValue::from_static("true"));
+    }
+    Ok(response)
 }
 
 /// True for a unary method that may have side effects.

@@ -39,7 +39,7 @@ pub use channel::{
 };
 pub use deadline::{MAX_TIMEOUT, method_timeout, remaining, set_timeout};
 pub use failure::{Failure, problem, reason_name, status, storage_error_code};
-pub use guard::has_side_effects;
+pub use guard::{REPLAYED_HEADER, has_side_effects};
 pub use head::into_head_response;
 pub use http_client::build_http_client;
 pub use log_throttle::LogThrottle;

@@ -244,6 +244,11 @@ impl Pack {
         read::read_pack(text, &node, layers)
     }
 
+    /// True if a car can be sent to this market. False for a layer, and for China's own rules.
+    pub fn is_country(&self) -> bool {
+        !self.layer && self.market.len() == 2
+    }
+
     /// The compiled program, for [`decide`](crate::decide).
     pub fn program(&self) -> &Program {
         &self.program

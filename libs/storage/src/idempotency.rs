@@ -6,7 +6,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use time::OffsetDateTime;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{ReplayFlag, Tenant};
 
 use crate::packed::unpack;
 use crate::{
@@ -24,6 +24,8 @@ pub struct IdempotentRequest {
     hash: Vec<u8>,
     at: OffsetDateTime,
     format: StorageFormat,
+    /// The flag of the call that sent this request.
+    replay_flag: Option<ReplayFlag>,
 }
 
 /// Minimum length in bytes of an answer that is packed; a shorter one would not shrink.
@@ -47,6 +49,7 @@ impl IdempotentRequest {
             hash: digest(&SHA256, canonical_request).as_ref().to_vec(),
             at,
             format: StorageFormat::Json,
+            replay_flag: ReplayFlag::current(),
         }
     }
 
@@ -241,6 +244,10 @@ fn decode_response_if_same_request<T: DeserializeOwned>(
     // Test builds can skip this comparison on purpose, to show that the crash tests notice it.
     if stored.hash != request.hash && !fault_injection::is_enabled("any-body") {
         return Err(Error::KeyReused);
+    }
+
+    if let Some(flag) = &request.replay_flag {
+        flag.raise();
     }
     decode_response(&stored.response, stored.packed.as_deref())
 }

@@ -16,6 +16,7 @@ mod odometer;
 mod official_numbers;
 mod partial_date;
 mod registration_words;
+mod replay_flag;
 mod scan_names;
 mod storage_error_kind;
 pub mod stored_text;
@@ -54,6 +55,7 @@ pub use partial_date::{PartialDate, PartialDateError};
 pub use registration_words::{
     use_nature_from_name, vehicle_type_from_name, vehicle_type_from_trade_word,
 };
+pub use replay_flag::ReplayFlag;
 pub use scan_names::UsualDocument;
 pub use storage_error_kind::StorageErrorKind;
 pub use stream_position::{StreamCursor, StreamPosition};

@@ -58,10 +58,7 @@ fn main() {
 /// Returns the nanoseconds of CPU per pair for the evaluation alone, without reading the facts.
 fn measure_evaluator(cars: &[serde_json::Value]) -> f64 {
     let catalogue = embedded_catalogue().as_ref().expect("the packs load");
-    let packs: Vec<_> = catalogue
-        .iter()
-        .filter(|pack| !pack.layer && pack.market.len() == 2)
-        .collect();
+    let packs: Vec<_> = catalogue.iter().filter(|pack| pack.is_country()).collect();
     let facts: Vec<Facts> = cars
         .iter()
         .take(10_000)

@@ -154,14 +154,10 @@ impl Service {
         catalogue: &Catalogue,
         markets: &[String],
     ) -> Result<Vec<Arc<Pack>>, Error> {
-        const COUNTRY_CODE_LENGTH: usize = 2;
-
         let mut packs = Vec::new();
         for market in markets {
             if market == ALL_MARKETS {
-                let is_country =
-                    |pack: &Pack| !pack.layer && pack.market.len() == COUNTRY_CODE_LENGTH;
-                packs.extend(catalogue.iter().filter(|pack| is_country(pack)).cloned());
+                packs.extend(catalogue.iter().filter(|pack| pack.is_country()).cloned());
             } else {
                 packs.push(markets::require_rule_pack(catalogue, market)?.clone());
             }

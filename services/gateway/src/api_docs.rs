@@ -5,6 +5,8 @@
 mod examples;
 mod guide;
 mod manual;
+#[cfg(test)]
+mod methods_page;
 mod openapi;
 mod reference;
 pub(crate) mod routes;

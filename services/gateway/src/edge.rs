@@ -515,7 +515,7 @@ impl Server {
 fn add_cors_headers(headers: &mut HeaderMap, origin: HeaderValue) {
     const EXPOSED: &str = "grpc-status, grpc-message, grpc-status-details-bin, x-request-id, retry-after, ratelimit, \
         ratelimit-policy, deprecation, sunset, link, upload-offset, upload-complete, etag, location, \
-        content-disposition, www-authenticate, grpc-accept-encoding, tongguan-more-rows";
+        content-disposition, www-authenticate, grpc-accept-encoding, tongguan-more-rows, idempotent-replayed";
 
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);
     headers.insert(

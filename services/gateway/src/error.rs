@@ -204,10 +204,19 @@ impl Error {
             } => Self::MarketUnknown { message, details },
             PeerError::Refused {
                 code: Code::InvalidArgument,
-                message,
-                details,
+                mut message,
+                mut details,
                 ..
-            } => Self::FactsRefused { message, details },
+            } => {
+                // The rules name fields of `facts`, but the caller sent a `listing`.
+                for violation in &mut details.violations {
+                    violation.field.insert_str(0, "listing.");
+                }
+                if !details.violations.is_empty() {
+                    message = Invalid(details.violations.clone()).to_string();
+                }
+                Self::FactsRefused { message, details }
+            }
             error => Self::Peer(error),
         }
     }
@@ -308,15 +317,7 @@ impl Failure for Error {
         let field = match self {
             Self::Invalid(invalid) => return invalid.violations(),
             Self::FactsRefused { details, .. } if !details.violations.is_empty() => {
-                // The rules name fields of `facts`, but the caller sent a `listing`.
-                return details
-                    .violations
-                    .iter()
-                    .map(|violation| Violation {
-                        field: format!("listing.{}", violation.field),
-                        ..violation.clone()
-                    })
-                    .collect();
+                return details.violations.clone();
             }
             Self::FactsRefused { .. } => "listing.facts",
             Self::NotJson(_) | Self::TooDeep => "",

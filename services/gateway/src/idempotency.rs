@@ -54,13 +54,29 @@ pub(crate) fn parse_idempotency_key_with_encoded_request(
     }
 }
 
-/// The `request_id` for a header that must never be refused: with other fields, the same key is another write. Empty if the key
-/// is malformed.
-pub(crate) fn derive_request_id(key: &str, fields: &Map<String, Value>) -> String {
-    if !(1..=MAX_REQUEST_ID_CHARS).contains(&key.chars().count()) {
-        return String::new();
+/// The `request_id` for an `Idempotency-Key` of any length: the key itself if it fits, or else its hash.
+pub(crate) fn shorten_key(key: &str) -> String {
+    if key.chars().count() <= MAX_REQUEST_ID_CHARS {
+        key.to_owned()
+    } else {
+        hash_to_request_id(key)
     }
+}
+
+/// The `request_id` for a header that must never be refused: with other fields, the same key is another write. Empty if the key
+/// is empty.
+pub(crate) fn derive_request_id(key: &[u8], fields: &Map<String, Value>) -> String {
+    let key = match std::str::from_utf8(key) {
+        Ok("") => return String::new(),
+        Ok(text) => json!(text),
+        Err(_) => json!(key),
+    };
+
     let mut request = json!([key, fields]);
     request.sort_all_objects();
-    URL_SAFE_NO_PAD.encode(digest(&SHA256, request.to_string().as_bytes()))
+    hash_to_request_id(&request.to_string())
+}
+
+fn hash_to_request_id(text: &str) -> String {
+    URL_SAFE_NO_PAD.encode(digest(&SHA256, text.as_bytes()))
 }

@@ -100,7 +100,7 @@ pub(super) struct Office {
     pub(super) server: TestServer,
     client: Client,
     pub(super) contract_id: String,
-    body_id: String,
+    pub(super) body_id: String,
     /// If set, `post_as` sends each write twice.
     pub(super) repeater: Option<super::repeats::Repeater>,
 }

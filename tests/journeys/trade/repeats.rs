@@ -15,9 +15,13 @@ use super::{TempFolder, own_installation, own_installation_on_postgres};
 on_own_installation!(
     each_write_of_a_sale_has_one_effect,
     late_repeat_undoes_nothing_and_no_header_is_refused,
+    long_key_works_and_a_replay_says_so_in_every_service,
     company_is_saved_only_over_the_version_that_was_read,
     writes_without_a_request_id_do_no_harm_twice,
 );
+
+/// The member that the tests add to a response: true if it had the header of a replay.
+const REPLAYED: &str = "replayed";
 
 /// Sends each write twice with one key, and notes its path.
 #[derive(Default)]
@@ -46,7 +50,12 @@ impl Repeater {
             .header("grpc-timeout", "60S")
             .header("idempotency-key", key)
             .json(body);
-        request.send().await.unwrap().json().await.unwrap()
+        let response = request.send().await.unwrap();
+
+        let is_replayed = response.headers().contains_key("idempotent-replayed");
+        let mut json: Value = response.json().await.unwrap();
+        json[REPLAYED] = json!(is_replayed);
+        json
     }
 
     pub(super) async fn send_twice(
@@ -71,6 +80,10 @@ impl Repeater {
             ["not refused"; 2],
             "{path}: {first} {second}"
         );
+        assert_eq!(first[REPLAYED], false, "{path}");
+        if is_keyed_after_its_work(path) {
+            assert_eq!(second[REPLAYED], true, "{path}");
+        }
         for field in [
             "results",
             "batches",
@@ -303,13 +316,14 @@ async fn late_repeat_undoes_nothing_and_no_header_is_refused(settings: Settings)
     let update =
         |price| json!({ "cars": [unknown, { "caseId": id, "price": price, "facts": facts }] });
 
-    let too_long = "k".repeat(65);
-    for (key, price, expected) in [
-        ("a", "100", "100.00"),
-        ("b", "200", "200.00"),
-        ("a", "100", "200.00"),
-        ("a", "300", "300.00"),
-        (&too_long, "400", "400.00"),
+    let quoted_hash = format!("\"{}\"", "ab".repeat(32));
+    for (key, price, expected, is_replayed) in [
+        ("a", "100", "100.00", false),
+        ("b", "200", "200.00", false),
+        ("a", "100", "200.00", true),
+        (&quoted_hash, "400", "400.00", false),
+        ("a", "300", "300.00", false),
+        (&quoted_hash, "400", "300.00", true),
     ] {
         let response = repeater
             .send_with_key(&office, CLERK, PATH, key, &update(price))
@@ -320,6 +334,7 @@ async fn late_repeat_undoes_nothing_and_no_header_is_refused(settings: Settings)
             "{response}"
         );
         assert_eq!(office.car(&id).await["price"], expected);
+        assert_eq!(response[REPLAYED], is_replayed, "{key} {price}");
     }
     for (price, refusal) in [("500", "not refused"), ("600", "IDEMPOTENCY_KEY_REUSED")] {
         let mut request = update(price);
@@ -340,9 +355,45 @@ async fn late_repeat_undoes_nothing_and_no_header_is_refused(settings: Settings)
         .await;
     let (first, second) = tokio::join!(add(), add());
     assert!(
-        first == second && first["results"][0]["problem"].is_null(),
+        first["results"] == second["results"] && first["results"][0]["problem"].is_null(),
         "{first} {second}"
     );
+    office.server.stop().await;
+}
+
+async fn long_key_works_and_a_replay_says_so_in_every_service(settings: Settings) {
+    const OPERATOR: Party = (Role::Operator, EXPORTER);
+    let office = Office::open(settings).await;
+    let repeater = Repeater::default();
+    let key = "k".repeat(300);
+
+    let car = yard_car(1);
+    let mut contract = Office::contract_terms();
+    contract["number"] = json!("HT-2026-0002");
+    let mut report = car["inspection"].clone();
+    report["body"] = json!(office.body_id);
+    let listings = json!([{ "vin": vin_of(&car) }]);
+
+    for (path, body) in [
+        ("/v1/vehicles", json!({ "vehicle": car["vehicle"] })),
+        ("/v1/inspections", json!({ "report": report })),
+        ("/v1/contracts", json!({ "contract": contract })),
+        ("/v1/readinessJobs", json!({ "listings": listings })),
+    ] {
+        let party = if path == "/v1/inspections" {
+            super::INSPECTOR
+        } else {
+            OPERATOR
+        };
+        for is_replayed in [false, true] {
+            let response = repeater
+                .send_with_key(&office, party, path, &key, &body)
+                .await;
+
+            assert_eq!(refusal_of(&response), "not refused", "{response}");
+            assert_eq!(response[REPLAYED], is_replayed, "{path}");
+        }
+    }
     office.server.stop().await;
 }
 

@@ -424,7 +424,7 @@ fn values_to_compare_with_car(record: &Record) -> Vec<ValueToCompare> {
         ("vin", Some(car.vin.as_str().to_owned())),
         ("make", Some(car.make.clone())),
         ("model", Some(car.model.clone())),
-        ("colour", Some(car.colour.clone())),
+        ("colour", car.stated_colour().map(str::to_owned)),
         ("model_year", car.model_year.map(|year| year.to_string())),
         ("engine_number_ends_with", car.engine_tail.clone()),
         ("battery_number_ends_with", car.battery_tail.clone()),

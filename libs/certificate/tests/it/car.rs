@@ -223,3 +223,30 @@ fn max_age_option_can_reject_a_status_list_before_its_ttl() {
         assert_eq!(report.freshness.status_age, Some(3_600));
     }
 }
+
+#[test]
+fn certificate_without_a_colour_shows_none_to_compare() {
+    let mut record = ISSUER.record();
+    record.vehicle.colour = "-".to_owned();
+    let cose = ISSUER.certify(&record).to_cose();
+
+    let report = verify(
+        &cose,
+        &ISSUER.sample_bundle(),
+        &VerifyOptions::default(),
+        now(),
+    );
+    let comparison = car::compare(&record, &seen_on_car("colour", "white")).remove(0);
+
+    let fields: Vec<_> = report
+        .compare_with_car
+        .iter()
+        .map(|value| value.field)
+        .collect();
+    assert!(
+        fields.contains(&"make") && !fields.contains(&"colour"),
+        "{fields:?}"
+    );
+    assert_eq!(comparison.certificate, "");
+    assert_eq!(comparison.result, MatchResult::PersonCompares);
+}

@@ -1,6 +1,8 @@
 //! The gRPC methods of `ExportTrade`, which trade and buyers' links serve: each decodes its request, runs a use case and
 //! encodes the result.
 
+mod partial_updates;
+
 use std::sync::Arc;
 
 use futures::TryFutureExt as _;
@@ -21,7 +23,7 @@ use crate::rpc::repeats::{RepeatableWrite, RunningWrites};
 use crate::sales::service::Sales;
 use crate::sales::wire as sales;
 use crate::trade::service::Trade;
-use crate::trade::wire::{cars, contracts, decode_page, requests};
+use crate::trade::wire::{cars, contracts, decode_page, requests, update_mask};
 use crate::wire::decode_id;
 
 /// The gRPC server of `ExportTrade`.
@@ -73,14 +75,16 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::SaveCompanyRequest>,
     ) -> RpcResult<pb::Company> {
         let caller = caller(&request)?;
-        let confirms_numbers = request.get_ref().confirms_numbers;
-        let etag = request.get_ref().etag.clone();
-        let company = contracts::decode_company(request.into_inner())?;
+        let request = request.into_inner();
 
-        let saved = self
-            .service
-            .save_company(&caller, company, &etag, confirms_numbers)
-            .await?;
+        let saved = if let Some(paths) = update_mask::decode_paths(request.update_mask.as_ref()) {
+            partial_updates::update_company_fields(&self.service, &caller, &request, paths).await?
+        } else {
+            let company = contracts::decode_company(request.company)?;
+            self.service
+                .save_company(&caller, company, &request.etag, request.confirms_numbers)
+                .await?
+        };
         Ok(Response::new(saved.into()))
     }
 
@@ -118,13 +122,18 @@ impl ExportTrade for TradeHandlers {
             .begin_write(&caller, &request.request_id, &request)
             .await?;
         let id = decode_id("contract_id", &request.contract_id);
-        let update = contracts::decode_update_contract(request)?;
 
+        let update = async {
+            if let Some(paths) = update_mask::decode_paths(request.update_mask.as_ref()) {
+                partial_updates::update_contract_fields(&self.service, &caller, &request, paths)
+                    .await
+            } else {
+                let update = contracts::decode_update_contract(request.clone())?;
+                self.service.update_contract(&caller, &update).await
+            }
+        };
         let mut updated = None;
-        let work = self
-            .service
-            .update_contract(&caller, &update)
-            .map_ok(|result| updated = Some(result));
+        let work = update.map_ok(|result| updated = Some(result));
         write.run_once(Box::pin(work)).await?;
         let (contract, warnings) = match updated {
             Some(result) => result,

@@ -5,6 +5,7 @@ pub(crate) mod cars;
 pub(crate) mod contracts;
 pub(crate) mod requests;
 pub(crate) mod scan_comparison;
+pub(crate) mod update_mask;
 
 use pbjson_types::Struct;
 use tongguan_rpc::{Invalid, Violations};

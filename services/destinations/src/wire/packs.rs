@@ -33,6 +33,7 @@ pub(crate) fn encode_market_without_details(
             .map(|layer| layer.market.clone())
             .collect(),
         layer: pack.layer,
+        country: pack.is_country(),
         pack: Some(encode_pack_ref(pack)),
         rules: saturating_u32(pack.rules.len()),
         referred_rules: saturating_u32(pack.count_text_only_rules()),

@@ -319,6 +319,8 @@ async fn markets_are_paged_without_gaps(database: Database) {
             .into_inner();
         for market in page.markets {
             assert!(market.pack.is_some() && market.name.is_none(), "{market:?}");
+            let is_other = ["CN-EXPORT", "EAEU", "GCC", "XW"].contains(&market.market.as_str());
+            assert_eq!(market.country, !is_other, "{}", market.market);
             codes.push(market.market);
         }
         token = page.next_page_token;

@@ -11,7 +11,7 @@ use crate::edge::text::escape_html;
 use crate::events::domain::event_kinds_with_descriptions;
 use crate::sandbox::domain::{MagicVin, magic_vins};
 
-const GUIDE: &str = include_str!("manual/guide.md");
+pub(super) const GUIDE: &str = include_str!("manual/guide.md");
 
 /// The call that supplies each fact, one fact or prefix per line. The longest match counts.
 const SUPPLIERS: &str = include_str!("guide/suppliers.txt");
@@ -55,21 +55,12 @@ fn render_generated_section(name: &str) -> Option<String> {
             let scopes = role.scopes().join("</code> <code>");
             format!("<code>{role}</code><td><code>{scopes}</code>")
         })),
-        "recommended" => {
-            let mut rows: Vec<String> = crate::edge::catalogue::catalogue()
-                .methods
-                .iter()
-                .filter(|method| !method.usage.recommended_for.is_empty())
-                .map(|method| {
-                    format!(
-                        "{}<td><code>{}</code>",
-                        method.usage.recommended_for, method.name
-                    )
-                })
-                .collect();
-            rows.sort();
-            html_table(rows.into_iter())
-        }
+        "recommended" => html_table(list_recommended_methods().into_iter().map(|method| {
+            format!(
+                "{}<td><code>{}</code>",
+                method.usage.recommended_for, method.name
+            )
+        })),
         "facts" => html_table(FACTS.lines().map(format_fact_row)),
         "mandate" => format!(
             "<pre>\"mandate\": {}</pre>",
@@ -102,6 +93,17 @@ fn render_generated_section(name: &str) -> Option<String> {
         ),
         _ => return None,
     })
+}
+
+/// The recommended methods, sorted by caller and task.
+pub(super) fn list_recommended_methods() -> Vec<&'static ApiMethod> {
+    let mut methods: Vec<_> = catalogue()
+        .methods
+        .iter()
+        .filter(|method| !method.usage.recommended_for.is_empty())
+        .collect();
+    methods.sort_by_key(|method| &method.usage.recommended_for);
+    methods
 }
 
 /// Builds a table from rows whose cells are separated by `<td>`.

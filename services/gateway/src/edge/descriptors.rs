@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use prost_reflect::{DescriptorPool, DynamicMessage, Kind, MessageDescriptor, Value};
+use prost_reflect::{
+    DescriptorPool, DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, Value,
+};
 
 /// True for the types that protobuf itself defines, such as timestamps.
 pub(crate) fn is_well_known_protobuf_type(message: &MessageDescriptor) -> bool {
@@ -27,7 +29,7 @@ pub(crate) fn collect_nested_message_types(
 }
 
 /// Returns one of our options as text; empty if it is not set.
-pub(super) fn custom_option_text(
+pub(crate) fn custom_option_text(
     pool: &DescriptorPool,
     options: &DynamicMessage,
     name: &str,
@@ -38,4 +40,19 @@ pub(super) fn custom_option_text(
         Some(Value::String(text)) => text,
         _ => String::new(),
     }
+}
+
+/// True if `google.api.field_behavior` marks a field as required in requests.
+pub(crate) fn is_required(field: &FieldDescriptor) -> bool {
+    const REQUIRED: Value = Value::EnumNumber(2);
+
+    let pool = field.parent_pool();
+    pool.get_extension_by_name("google.api.field_behavior")
+        .is_some_and(|option| {
+            let options = field.options();
+            let behaviours = options.get_extension(&option);
+            behaviours
+                .as_list()
+                .is_some_and(|behaviours| behaviours.contains(&REQUIRED))
+        })
 }

@@ -25,6 +25,7 @@ use super::response::set_header;
 use super::rest::{forwarded_headers, json_response};
 use super::text::join_paragraph_lines;
 use super::upload::{UploadedFile, receive_file};
+use crate::idempotency::shorten_key;
 use crate::readiness::wire::lists::MAX_FILE_NAME_LENGTH;
 use crate::readiness::wire::lists::reading::truncate_text;
 use crate::{Error, SERVICES};
@@ -74,16 +75,17 @@ pub(super) async fn start_job_for_uploaded_list(
     drop(file);
 
     let request = grpc_request_with_forwarded_headers(&parts, stream::iter(messages));
-    let job = readiness_client(routes)?
+    let (metadata, job, _) = readiness_client(routes)?
         .check_list(request)
         .await?
-        .into_inner();
+        .into_parts();
 
     let message = tongguan_api::descriptors()
         .get_message_by_name("tongguan.gateway.v1.ReadinessJob")
         .and_then(|kind| DynamicMessage::decode(kind, job.encode_to_vec().as_slice()).ok())
         .ok_or_else(|| Status::internal("the job cannot be written as JSON"))?;
     let mut response = json_response(&message);
+    super::rest::copy_public_headers(&metadata, &mut response);
     let location = format!("/v1/{}", job.name);
     set_header(response.headers_mut(), header::LOCATION, location);
     Ok(response)
@@ -97,7 +99,7 @@ fn build_check_list_header(
     let key = parts
         .headers
         .get("idempotency-key")
-        .map(|key| String::from_utf8_lossy(key.as_bytes()).into_owned());
+        .map(|key| shorten_key(&String::from_utf8_lossy(key.as_bytes())));
     let mut header = pb::CheckListHeader {
         request_id: key.unwrap_or_default(),
         name: truncate_text(&file.name, MAX_FILE_NAME_LENGTH - 1),

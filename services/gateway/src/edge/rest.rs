@@ -25,7 +25,7 @@ use super::compress::LiveStreamMarker;
 use super::failure;
 use super::response::{response_with_content_type, with_header};
 use crate::Error;
-use crate::idempotency::derive_request_id;
+use crate::idempotency::{derive_request_id, shorten_key};
 use crate::readiness::wire::jobs::MORE_ROWS_HEADER;
 use call::MethodResponse;
 use encoding::StreamEncoding;
@@ -80,7 +80,11 @@ impl RestTranscoder {
         *request.metadata_mut() = MetadataMap::from_headers(forwarded_headers(&parts.headers));
 
         match call::call_grpc_method(&self.routes, method, request).await {
-            Ok(MethodResponse::Unary(message)) => json_response(&message),
+            Ok(MethodResponse::Unary(unary)) => {
+                let mut response = json_response(unary.get_ref());
+                copy_public_headers(unary.metadata(), &mut response);
+                response
+            }
             Ok(MethodResponse::Stream(stream)) => {
                 let (metadata, messages, _) = stream.into_parts();
                 let accepted = parts
@@ -90,9 +94,7 @@ impl RestTranscoder {
                     .filter_map(|accept| accept.to_str().ok());
                 let mut response =
                     streaming_response(messages, StreamEncoding::from_accept_headers(accepted));
-                if let Some(more_rows) = metadata.into_headers().remove(MORE_ROWS_HEADER) {
-                    response.headers_mut().insert(MORE_ROWS_HEADER, more_rows);
-                }
+                copy_public_headers(&metadata, &mut response);
                 // Live streams send messages as events happen. The results of a job exist already.
                 if method.name != "ReadReadinessResults" {
                     response.extensions_mut().insert(LiveStreamMarker);
@@ -100,6 +102,15 @@ impl RestTranscoder {
                 response
             }
             Err(status) => failure::grpc_status_to_http_response(&status),
+        }
+    }
+}
+
+/// Passes on those metadata of a service's response that are meant for its caller.
+pub(super) fn copy_public_headers(metadata: &MetadataMap, response: &mut Response<Body>) {
+    for name in [MORE_ROWS_HEADER, tongguan_rpc::REPLAYED_HEADER] {
+        if let Some(value) = metadata.as_ref().get(name) {
+            response.headers_mut().insert(name, value.clone());
         }
     }
 }
@@ -148,10 +159,8 @@ fn build_request_message(
         && !["requestId", "request_id"].into_iter().any(has_id)
     {
         let key = match std::str::from_utf8(key.as_bytes()) {
-            key if method.usage.key_includes_request => {
-                derive_request_id(key.unwrap_or_default(), &fields)
-            }
-            Ok(key) => key.to_owned(),
+            _ if method.usage.key_includes_request => derive_request_id(key.as_bytes(), &fields),
+            Ok(key) => shorten_key(key),
             Err(_) => {
                 return Err(query::invalid_field(
                     IDEMPOTENCY_KEY,

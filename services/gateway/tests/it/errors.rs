@@ -148,6 +148,8 @@ async fn invalid_facts_are_reported_with_their_field_path_in_the_listing() {
         ]
     );
 
+    assert!(status.message().ends_with(&fields.join(", ")), "{status}");
+
     let error = check_by_json(&env).await;
     let violations = &find_detail(&error, "BadRequest")["fieldViolations"];
     assert_eq!(violations.as_array().unwrap().len(), 2, "{error}");

@@ -167,7 +167,7 @@ pub(crate) fn encode_analysis(
     }
 }
 
-/// One sentence with the verdict and the vehicle's minimum true mileage.
+/// One sentence with the verdict and, if it is known, the vehicle's minimum true mileage.
 fn summarise_analysis(analysis: &OdometerAnalysis, language: Language) -> String {
     let missing_km = analysis.missing_km.unwrap_or(0).to_string();
     let verdict = match analysis.verdict {
@@ -182,17 +182,15 @@ fn summarise_analysis(analysis: &OdometerAnalysis, language: Language) -> String
         ),
     };
 
-    let minimum = match analysis.minimum_true_km {
-        Some(km) => text!(language, "maintenance-odometer-km", km = km.to_string()),
-        None => text!(language, "maintenance-odometer-km-unknown").to_owned(),
-    };
-
-    text!(
-        language,
-        "maintenance-odometer-summary",
-        verdict = verdict,
-        minimum = minimum
-    )
+    match analysis.minimum_true_km {
+        Some(km) => text!(
+            language,
+            "maintenance-odometer-summary",
+            verdict = verdict,
+            km = km.to_string()
+        ),
+        None => verdict,
+    }
 }
 
 fn no_verdict_message(reason: NoVerdictReason) -> Message {
@@ -243,6 +241,29 @@ mod tests {
         assert_eq!(
             analysis.summary_zh,
             "里程读数前后一致；车辆实际行驶不少于40000公里"
+        );
+    }
+
+    #[test]
+    fn summary_without_readings_states_no_mileage() {
+        let timeline = half_yearly_readings(&[]);
+
+        let analysis = encode_analysis(&analyse_timeline(&timeline), &timeline.readings);
+
+        assert!(
+            analysis.summary.starts_with("no verdict"),
+            "{}",
+            analysis.summary
+        );
+        assert!(
+            !analysis.summary.contains("at least"),
+            "{}",
+            analysis.summary
+        );
+        assert!(
+            !analysis.summary_zh.contains("不少于"),
+            "{}",
+            analysis.summary_zh
         );
     }
 

@@ -283,7 +283,7 @@ impl CheckArgs {
 
         catalogue
             .iter()
-            .filter(|pack| !pack.layer && pack.market != CN_EXPORT)
+            .filter(|pack| pack.is_country())
             .map(|pack| pack.market.clone())
             .collect()
     }

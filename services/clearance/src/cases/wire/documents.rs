@@ -227,8 +227,12 @@ pub(crate) fn decode_statements(
         standard: violations.optional_text(&field("standard"), &message.standard, 60),
         mandate: message
             .mandate
-            .map(|stated| decode_mandate(violations, stated)),
-        odometer_readings: decode_printed_readings(violations, message.odometer_readings),
+            .map(|stated| decode_mandate(violations, &field("mandate"), stated)),
+        odometer_readings: decode_printed_readings(
+            violations,
+            &field("odometer_readings"),
+            message.odometer_readings,
+        ),
         inspection_result: message.inspection_result.map(|result| {
             decode_inspection_result(violations, &field("inspection_result"), &result)
         }),
@@ -237,10 +241,10 @@ pub(crate) fn decode_statements(
 
 fn decode_printed_readings(
     violations: &mut Violations,
+    path: &str,
     messages: Vec<pb::PrintedReading>,
 ) -> Vec<PrintedReading> {
-    const FIELD: &str = "document.statements.odometer_readings";
-    violations.check(messages.len() <= MAX_PRINTED_READINGS, FIELD, || {
+    violations.check(messages.len() <= MAX_PRINTED_READINGS, path, || {
         FieldFault::too_many(
             MAX_PRINTED_READINGS,
             format!("has more than {MAX_PRINTED_READINGS} entries"),
@@ -249,9 +253,9 @@ fn decode_printed_readings(
 
     let mut readings = Vec::new();
     for (index, message) in messages.into_iter().take(MAX_PRINTED_READINGS).enumerate() {
-        let date = violations.day(&format!("{FIELD}[{index}].date"), message.date);
+        let date = violations.day(&format!("{path}[{index}].date"), message.date);
 
-        let odometer_field = format!("{FIELD}[{index}].odometer");
+        let odometer_field = format!("{path}[{index}].odometer");
         let odometer = violations
             .required(&odometer_field, message.odometer)
             .and_then(|odometer| {
@@ -267,8 +271,8 @@ fn decode_printed_readings(
     readings
 }
 
-fn decode_mandate(violations: &mut Violations, message: pb::Mandate) -> Mandate {
-    let field = |name: &str| format!("document.statements.mandate.{name}");
+fn decode_mandate(violations: &mut Violations, path: &str, message: pb::Mandate) -> Mandate {
+    let field = |name: &str| format!("{path}.{name}");
     let scopes = message
         .scopes
         .iter()

@@ -14,7 +14,11 @@ pub(super) fn encode_car(record: &Record) -> pb::CertifiedCar {
         display_make: make_in_two_scripts(&car.make),
         make: car.make,
         model: car.model,
-        colour: car.colour,
+        colour: record
+            .vehicle
+            .stated_colour()
+            .unwrap_or_default()
+            .to_owned(),
         model_year: car.model_year.unwrap_or_default().into(),
         first_registered: encode_partial_date(Some(car.first_registration)),
         engine_tail: car.engine_tail.unwrap_or_default(),

@@ -140,6 +140,26 @@ fn fill_from_contract(document: &mut Document, contract: &Contract) {
     document.statements.language.clone_from(&contract.language);
 }
 
+/// The case's scan of its contract with what an update has changed; `None` if the scan stays as it is. A
+/// statement that differed from the previous version did not come from it, and is kept.
+pub fn restate_contract_scan(
+    case: &Case,
+    previous: &Contract,
+    next: &Contract,
+) -> Option<Document> {
+    let attached = case.latest_document(DocumentKind::Contract)?;
+
+    let mut restated = attached.clone();
+    let statements = &mut restated.statements;
+    if statements.after_sales_terms == Some(previous.after_sales_terms) {
+        statements.after_sales_terms = Some(next.after_sales_terms);
+    }
+    if statements.language == previous.language {
+        statements.language.clone_from(&next.language);
+    }
+    (restated != *attached).then_some(restated)
+}
+
 /// Fills the empty fields of an inspection body's document from the inspection on record: the issuer, and for a report its number
 /// and dates.
 fn fill_from_inspection(document: &mut Document, inspection: &InspectionEvidence) {

@@ -137,6 +137,10 @@ pub enum TaskAction {
     AmendLicence,
     /// Issue the revision of a paper.
     RevisePapers,
+    /// State the after-sales terms in the contract.
+    UpdateContract,
+    /// The same for a car that was submitted without them.
+    CorrectContract,
 }
 
 /// A fact or a document that a task lacks.

@@ -7,13 +7,14 @@ use uuid::Uuid;
 
 use super::edits::{copy_terms_to_keep, detach_withdrawn_cases};
 use super::{Car, MAX_CARS, PageRequest, Trade};
-use crate::cases::domain::State;
 use crate::cases::domain::peer_events::AffectedCases;
+use crate::cases::domain::{Case, State};
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::restored_copy::is_issuing_suspended;
 use crate::error::Error;
 use crate::trade::domain::kept_terms::SaleTerms;
+use crate::trade::domain::scan::restate_contract_scan;
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::contracts::ContractEffects;
@@ -215,7 +216,7 @@ impl Trade {
         update: &ContractUpdate,
     ) -> Result<(ContractView, Vec<SaleWarning>), Error> {
         let edit = self.begin_edit(caller);
-        let view = self.store_next_version(caller, update, &edit).await?;
+        let (previous, view) = self.store_next_version(caller, update, &edit).await?;
 
         let ids = self
             .store
@@ -224,6 +225,10 @@ impl Trade {
         let mut warnings = Vec::new();
         for chunk in ids.chunks(MAX_CARS) {
             let cars = self.apply_edited_terms(caller, chunk).await?;
+            for car in cars.values() {
+                self.update_contract_scan(caller, &car.case, &previous, &view.contract)
+                    .await?;
+            }
             for Car { case, trade } in cars
                 .values()
                 .filter(|car| !car.case.is_sale_cancelled && car.case.state != State::Invalidated)
@@ -244,12 +249,30 @@ impl Trade {
         Ok((view, warnings))
     }
 
+    /// Attaches the scan of the contract again if the update changes what the scan states. Only a car
+    /// that can still be submitted follows.
+    async fn update_contract_scan(
+        &self,
+        caller: &Caller,
+        case: &Case,
+        previous: &Contract,
+        next: &Contract,
+    ) -> Result<(), Error> {
+        match restate_contract_scan(case, previous, next) {
+            Some(scan) if case.can_be_submitted() => {
+                self.replace_document(caller, case, scan).await
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the previous version, and the new one.
     async fn store_next_version(
         &self,
         caller: &Caller,
         update: &ContractUpdate,
         edit: &TermsEdit,
-    ) -> Result<ContractView, Error> {
+    ) -> Result<(Contract, ContractView), Error> {
         let terms = &update.terms;
         for _ in 0..MAX_UPDATE_ATTEMPTS {
             let ContractView {
@@ -290,10 +313,13 @@ impl Trade {
                 .await?
             {
                 self.wake_worker.notify_one();
-                return Ok(ContractView {
-                    contract,
-                    car_count,
-                });
+                return Ok((
+                    stored,
+                    ContractView {
+                        contract,
+                        car_count,
+                    },
+                ));
             }
         }
         Err(Error::ChangedMeanwhile {

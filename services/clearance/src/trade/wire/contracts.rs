@@ -19,10 +19,10 @@ use crate::wire::{decode_request_id, decode_uuid, encode_day, text_or_empty};
 const PAYMENTS: [&str; 4] = ["letter_of_credit", "collection", "remittance", "other"];
 const TRANSPORT_MODES: [&str; 4] = ["sea", "rail", "road", "air"];
 
-pub(crate) fn decode_company(message: pb::SaveCompanyRequest) -> Result<Company, Invalid> {
+pub(crate) fn decode_company(message: Option<pb::Company>) -> Result<Company, Invalid> {
     let mut violations = Violations::default();
     let company = violations
-        .required("company", message.company)
+        .required("company", message)
         .map(|company| decode_company_fields(&mut violations, &company));
     violations.finish_with(company)
 }

@@ -54,6 +54,7 @@ pub(super) async fn confirm(_: address::NextNumbers, context: PageContext) -> Pa
             ..company
         }),
         confirms_numbers: true,
+        update_mask: None,
     };
     Ok(match form.accept(context.gateway.call(&request).await)? {
         Some(_) => redirect_to(redirect_target_after_save(&context, address::Home)),

@@ -270,7 +270,9 @@ impl StepButton {
             TaskAction::SettleExpiry | TaskAction::RenewLeftBehind => {
                 for_all(address::ExpiredCars.into())
             }
-            TaskAction::ChangeTrip if is_one_contract => {
+            TaskAction::ChangeTrip | TaskAction::UpdateContract | TaskAction::CorrectContract
+                if is_one_contract =>
+            {
                 Some(address::Contract(&first.contract_id).into())
             }
             _ => return None,

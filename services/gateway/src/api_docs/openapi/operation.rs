@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use super::super::examples::example_request;
 use super::schema;
 use crate::edge::catalogue::{ApiMethod, HttpBinding, catalogue, proto_comment};
-use crate::edge::descriptors::is_well_known_protobuf_type;
+use crate::edge::descriptors::{is_required, is_well_known_protobuf_type};
 use crate::edge::failure::error_response_schema;
 use crate::edge::rest::message::to_camel_case;
 
@@ -151,7 +151,7 @@ fn build_parameters(method: &ApiMethod, binding: &HttpBinding) -> Vec<Value> {
     if method.idempotent && binding.verb != "GET" {
         parameters.push(json!({
             "name": "Idempotency-Key", "in": "header", "required": false,
-            "schema": {"type": "string", "maxLength": 64}, "description": "Fills an empty `requestId`: the same key and body have one effect.",
+            "schema": {"type": "string"}, "description": "Fills an empty `requestId`: the same key and body have one effect. The response to a repetition has the header `Idempotent-Replayed: true`.",
         }));
     }
     parameters
@@ -197,8 +197,7 @@ fn add_query_parameters(
                 }
             }
             _ => {
-                let required = field_prefix.is_empty()
-                    && schema::required_fields(message.full_name()).contains(field.name());
+                let required = field_prefix.is_empty() && is_required(&field);
                 parameters.push(build_parameter(&name, "query", required, &field));
             }
         }

@@ -1,6 +1,6 @@
 //! Schemas of messages in proto3 JSON, with the comments of the API contract.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use prost_reflect::{EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor};
@@ -8,10 +8,7 @@ use serde_json::{Map, Value, json};
 
 use crate::edge::catalogue::{catalogue, proto_comment};
 use crate::edge::deprecation;
-use crate::edge::descriptors::collect_nested_message_types;
-
-/// Required fields of requests, by message. A test of the whole suite compares them with the services.
-const REQUIRED: &str = include_str!("required.txt");
+use crate::edge::descriptors::{collect_nested_message_types, is_required};
 
 /// Returns the schemas of all messages and enums in requests and responses, by full name.
 pub(super) fn all_message_and_enum_schemas() -> Map<String, Value> {
@@ -45,27 +42,21 @@ pub(super) fn enum_value_names(enum_name: &str) -> Value {
         .map_or_else(|| json!([]), |schema| schema["enum"].clone())
 }
 
-/// Returns the required fields of a message in a request.
-pub(super) fn required_fields(message_name: &str) -> BTreeSet<&'static str> {
-    REQUIRED
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-        .filter_map(|line| line.split_once(": "))
-        .filter(|(name, _)| *name == message_name)
-        .flat_map(|(_, fields)| fields.split(' '))
-        .collect()
+/// True if a path supplies this field of a request, so that the body need not have it.
+fn is_in_path(field: &FieldDescriptor) -> bool {
+    catalogue()
+        .methods
+        .iter()
+        .filter(|method| method.input == *field.parent_message())
+        .flat_map(|method| &method.bindings)
+        .flat_map(|binding| binding.path_variables(&binding.template))
+        .any(|(variable, _)| variable == field.name())
 }
 
 /// Returns the JSON schema of a message. Only a message that occurs in requests alone has required fields and forbids unknown
 /// ones, because responses omit empty fields and may gain new ones.
 fn message_schema(message: &MessageDescriptor, is_request_only: bool) -> Value {
     let mut properties = Map::new();
-    let required = if is_request_only {
-        required_fields(message.full_name())
-    } else {
-        BTreeSet::new()
-    };
-
     let mut required_names = Vec::new();
     for field in message.fields() {
         let mut schema = field_schema(&field);
@@ -77,7 +68,7 @@ fn message_schema(message: &MessageDescriptor, is_request_only: bool) -> Value {
             schema["deprecated"] = json!(true);
             schema["description"] = json!(format!("{description} {notice}").trim());
         }
-        if required.contains(field.name()) {
+        if is_request_only && is_required(&field) && !is_in_path(&field) {
             required_names.push(json!(field.json_name()));
         }
         properties.insert(field.json_name().to_owned(), schema);

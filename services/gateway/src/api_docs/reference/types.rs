@@ -7,7 +7,7 @@ use prost_reflect::{EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor};
 
 use super::{Chapter, SidebarSection};
 use crate::edge::catalogue::{catalogue, proto_comment};
-use crate::edge::descriptors::collect_nested_message_types;
+use crate::edge::descriptors::{collect_nested_message_types, is_required};
 use crate::edge::text::escape_html;
 
 /// The description of a message or an enum.
@@ -106,8 +106,13 @@ fn render_field_row(field: &FieldDescriptor) -> String {
     };
 
     let name = field.json_name();
+    let required = if is_required(field) {
+        "; required in a request"
+    } else {
+        ""
+    };
     format!(
-        "<tr><td><code>{name}</code><td>{kind}<td>{}",
+        "<tr><td><code>{name}</code><td>{kind}{required}<td>{}",
         escape_html(&description)
     )
 }

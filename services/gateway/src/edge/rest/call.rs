@@ -15,7 +15,7 @@ use crate::Error;
 pub(in crate::edge) const MAX_PAPER_FILE_BYTES: usize = 32 << 20;
 
 pub(super) enum MethodResponse {
-    Unary(DynamicMessage),
+    Unary(Box<Response<DynamicMessage>>),
     Stream(Box<Response<Streaming<DynamicMessage>>>),
 }
 
@@ -42,7 +42,7 @@ pub(super) async fn call_grpc_method(
         return Ok(MethodResponse::Stream(Box::new(response)));
     }
     let response = client.unary(request, path, codec).await?;
-    Ok(MethodResponse::Unary(response.into_inner()))
+    Ok(MethodResponse::Unary(Box::new(response)))
 }
 
 /// Encodes any message, and decodes messages of this type.

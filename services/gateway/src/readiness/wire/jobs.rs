@@ -137,7 +137,10 @@ pub(crate) fn parse_job_id(name: &str) -> Result<Uuid, Invalid> {
 }
 
 fn parse_job_name(violations: &mut Violations, name: &str) -> Option<Uuid> {
-    violations.parse("job", name.strip_prefix("readinessJobs/").unwrap_or(name))
+    let id = name
+        .strip_prefix("readinessJobs/")
+        .or_else(|| name.strip_prefix("operations/"));
+    violations.parse("job", id.unwrap_or(name))
 }
 
 /// Encodes cars for storage. Each car is validated later by itself, when the worker checks it.
@@ -406,6 +409,15 @@ mod tests {
     use tongguan_api::common::v1::Problem;
 
     use super::*;
+
+    #[test]
+    fn job_is_found_by_its_id_its_name_and_the_name_of_its_operation() {
+        let id = Uuid::from_u128(7);
+
+        for prefix in ["", "readinessJobs/", "operations/"] {
+            assert_eq!(parse_job_id(&format!("{prefix}{id}")).unwrap(), id);
+        }
+    }
 
     #[test]
     fn refused_car_has_no_answer_field_in_its_result_row() {

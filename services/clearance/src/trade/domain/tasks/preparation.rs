@@ -355,13 +355,32 @@ fn documents_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Task
         requirements.push(MissingItem::required_from_exporter(translation.code()));
     }
 
+    let action = choose_documents_action(situation, &requirements);
     Task {
         reasons: find_reasons(assessment, |reason| reason.rule_id() == BLANK_FILE_RULE),
-        ..task_with_requirements(
-            TaskKind::Documents,
-            TaskAction::AttachDocuments,
-            requirements,
-        )
+        ..task_with_requirements(TaskKind::Documents, action, requirements)
+    }
+}
+
+/// A scan takes its after-sales terms from the contract, so no scan can supply them. That task comes
+/// last, when there is nothing left to attach.
+fn choose_documents_action(
+    situation: TaskListInput<'_>,
+    requirements: &[MissingItem],
+) -> TaskAction {
+    let contract = situation.trade.contract.as_ref();
+    let lacks_only_terms = contract.is_some_and(|contract| !contract.after_sales_terms)
+        && requirements
+            .iter()
+            .filter(|requirement| requirement.blocks && requirement.can_be_entered)
+            .all(|requirement| requirement.fault == "NO_AFTER_SALES_TERMS");
+
+    if !lacks_only_terms {
+        TaskAction::AttachDocuments
+    } else if situation.case.round == 0 {
+        TaskAction::UpdateContract
+    } else {
+        TaskAction::CorrectContract
     }
 }
 

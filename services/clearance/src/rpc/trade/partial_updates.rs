@@ -1,0 +1,88 @@
+//! Changes some fields of a company or a contract: reads the record, and stores it whole with the new values.
+
+use tongguan_access::Caller;
+use tongguan_api::clearance::v1 as pb;
+
+use crate::error::Error;
+use crate::trade::domain::warning::SaleWarning;
+use crate::trade::service::Trade;
+use crate::trade::service::contracts::{CompanyView, ContractView};
+use crate::trade::wire::{contracts, update_mask};
+use crate::wire::decode_id;
+
+/// How often an update without an etag is tried while others change the same record.
+const MAX_ATTEMPTS: usize = 5;
+
+pub(super) async fn update_company_fields(
+    trade: &Trade,
+    caller: &Caller,
+    request: &pb::SaveCompanyRequest,
+    paths: &[String],
+) -> Result<CompanyView, Error> {
+    let stated = request.company.clone().unwrap_or_default();
+
+    repeat_on_conflict(&request.etag, || async {
+        let stored = pb::Company::from(trade.get_company(caller, &stated.code).await?);
+        let merged = pb::Company {
+            code: stored.code.clone(),
+            ..update_mask::apply_paths(&stored, &stated, paths)?
+        };
+
+        let company = contracts::decode_company(Some(merged))?;
+        let etag = choose_etag(&request.etag, &stored.etag);
+        trade
+            .save_company(caller, company, etag, request.confirms_numbers)
+            .await
+    })
+    .await
+}
+
+pub(super) async fn update_contract_fields(
+    trade: &Trade,
+    caller: &Caller,
+    request: &pb::UpdateContractRequest,
+    paths: &[String],
+) -> Result<(ContractView, Vec<SaleWarning>), Error> {
+    let id = decode_id("contract_id", &request.contract_id)?;
+    let stated = request.contract.clone().unwrap_or_default();
+    let names_tax_number = paths
+        .iter()
+        .any(|path| path == "buyer" || path == "buyer.tax_number");
+
+    repeat_on_conflict(&stated.etag, || async {
+        let stored = pb::Contract::from(trade.get_contract(caller, id).await?);
+        let mut merged = update_mask::apply_paths(&stored, &stated, paths)?;
+        choose_etag(&stated.etag, &stored.etag).clone_into(&mut merged.etag);
+        if let Some(buyer) = &mut merged.buyer {
+            // An absent number stays with the same buyer, and does not pass to another one.
+            let number = buyer.tax_number.take();
+            buyer.tax_number = names_tax_number.then(|| number.unwrap_or_default());
+        }
+
+        let update = contracts::decode_update_contract(pb::UpdateContractRequest {
+            contract: Some(merged),
+            ..request.clone()
+        })?;
+        trade.update_contract(caller, &update).await
+    })
+    .await
+}
+
+/// The caller's etag, or else that of the version that was read, so that no change in between is lost.
+fn choose_etag<'a>(stated: &'a str, read: &'a str) -> &'a str {
+    if stated.is_empty() { read } else { stated }
+}
+
+/// Runs an update again if its record changed meanwhile, unless the caller asked for one version.
+async fn repeat_on_conflict<T, F>(stated_etag: &str, update: impl Fn() -> F) -> Result<T, Error>
+where
+    F: Future<Output = Result<T, Error>>,
+{
+    for _ in 1..MAX_ATTEMPTS {
+        match update().await {
+            Err(Error::ChangedMeanwhile { .. }) if stated_etag.is_empty() => {}
+            outcome => return outcome,
+        }
+    }
+    update().await
+}

@@ -1,0 +1,186 @@
+//! Single fields of a company or a contract are changed, and the contract's scan follows.
+
+use serde_json::{Value, json};
+use tongguan::Settings;
+
+use super::office::{CLERK, Office, electric_car, refusal_of, task};
+use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
+
+on_own_installation!(
+    mask_changes_only_the_named_fields_of_a_company,
+    mask_changes_only_the_named_fields_of_a_contract,
+    after_sales_terms_need_only_an_update_before_the_submission,
+    after_sales_terms_are_a_correction_after_the_submission,
+);
+
+async fn update_contract(office: &Office, mask: &str, contract: Value) -> Value {
+    let path = format!("/v1/contracts/{}:update", office.contract_id);
+    office
+        .post_as(
+            CLERK,
+            &path,
+            json!({ "contract": contract, "updateMask": mask }),
+        )
+        .await
+}
+
+async fn mask_changes_only_the_named_fields_of_a_company(settings: Settings) {
+    const PATH: &str = "/v1/company:save";
+    let office = Office::open(settings).await;
+    let before = office.get("/v1/company").await;
+    let change = |mask: &str, company: Value| json!({ "company": company, "updateMask": mask });
+
+    // Two changes at once, of which neither may undo the other.
+    tokio::join!(
+        office.post(
+            PATH,
+            change(
+                "phone",
+                json!({ "phone": "0999 1234", "name": "not named" })
+            )
+        ),
+        office.post(
+            PATH,
+            change(
+                "bankDetails,commerceAuthority",
+                json!({ "bankDetails": "Account 7" })
+            )
+        ),
+    );
+
+    let after = office.get("/v1/company").await;
+    let mut expected = before.clone();
+    expected["phone"] = json!("0999 1234");
+    expected["bankDetails"] = json!("Account 7");
+    expected["etag"] = after["etag"].clone();
+    expected
+        .as_object_mut()
+        .unwrap()
+        .remove("commerceAuthority");
+    assert_eq!(after, expected);
+
+    let mut outdated = change("phone", json!({}));
+    outdated["etag"] = before["etag"].clone();
+    for (party, request, refusal) in [
+        (CLERK, outdated, "ETAG_MISMATCH"),
+        (CLERK, change("fone", json!({})), "INVALID_FIELDS"),
+        (CLERK, change("name", json!({})), "INVALID_FIELDS"),
+        (
+            RIVAL,
+            change("phone", json!({ "code": before["code"] })),
+            "NOT_FOUND",
+        ),
+        (RIVAL, change("phone", json!({})), "NOT_FOUND"),
+    ] {
+        assert_eq!(
+            refusal_of(&office.post_as(party, PATH, request).await),
+            refusal
+        );
+    }
+    assert_eq!(office.get("/v1/company").await, after);
+    office.server.stop().await;
+}
+
+async fn mask_changes_only_the_named_fields_of_a_contract(settings: Settings) {
+    let office = Office::open(settings).await;
+    let before = office
+        .get(&format!("/v1/contracts/{}", office.contract_id))
+        .await;
+
+    update_contract(
+        &office,
+        "buyer.taxNumber",
+        json!({ "buyer": { "taxNumber": "123456" } }),
+    )
+    .await;
+    let after = update_contract(
+        &office,
+        "incoterm",
+        json!({ "incoterm": "DAP", "number": "not named" }),
+    )
+    .await;
+
+    let mut expected = before.clone();
+    expected["buyer"]["taxNumber"] = json!("123456");
+    expected["incoterm"] = json!("DAP");
+    expected["etag"] = json!("3");
+    assert_eq!(after, expected);
+
+    let outdated = update_contract(&office, "incoterm", json!({ "etag": before["etag"] })).await;
+    assert_eq!(refusal_of(&outdated), "ETAG_MISMATCH");
+    let unknown = update_contract(&office, "buyer.nmae", json!({})).await;
+    assert_eq!(refusal_of(&unknown), "INVALID_FIELDS");
+
+    let resold = update_contract(
+        &office,
+        "buyer.name",
+        json!({ "buyer": { "name": "Steppe Cars" } }),
+    )
+    .await;
+    assert_ne!(resold["buyer"]["buyerId"], before["buyer"]["buyerId"]);
+    assert_ne!(
+        resold["buyer"]["taxNumber"], "123456",
+        "it is the first buyer's"
+    );
+    office.server.stop().await;
+}
+
+async fn set_after_sales_terms(office: &Office, has_terms: bool) {
+    let response = update_contract(
+        office,
+        "afterSalesTerms",
+        json!({ "afterSalesTerms": has_terms }),
+    )
+    .await;
+    assert_eq!(refusal_of(&response), "not refused", "{response}");
+}
+
+async fn submit(office: &Office, id: &str) {
+    office
+        .post("/v1/cars:batchSubmit", json!({ "caseIds": [id] }))
+        .await;
+}
+
+async fn after_sales_terms_need_only_an_update_before_the_submission(settings: Settings) {
+    let office = Office::open(settings).await;
+    let id = office.prepare(&electric_car()).await;
+
+    set_after_sales_terms(&office, false).await;
+    let car = office.car(&id).await;
+    assert_eq!(
+        task(&car, "DOCUMENTS")["action"],
+        "TASK_ACTION_UPDATE_CONTRACT"
+    );
+
+    set_after_sales_terms(&office, true).await;
+    submit(&office, &id).await;
+    office.wait_for(&id, "caseState", "CASE_STATE_READY").await;
+    office.server.stop().await;
+}
+
+async fn after_sales_terms_are_a_correction_after_the_submission(settings: Settings) {
+    let office = Office::open(settings).await;
+    set_after_sales_terms(&office, false).await;
+    let id = office.prepare(&electric_car()).await;
+    submit(&office, &id).await;
+    let car = office
+        .wait_for(&id, "caseState", "CASE_STATE_NEEDS_INFORMATION")
+        .await;
+    assert_eq!(
+        task(&car, "DOCUMENTS")["action"],
+        "TASK_ACTION_CORRECT_CONTRACT"
+    );
+
+    set_after_sales_terms(&office, true).await;
+    submit(&office, &id).await;
+    let car = office
+        .wait_for(&id, "caseState", "CASE_STATE_NEEDS_INFORMATION")
+        .await;
+    assert!(car.to_string().contains("CORRECTION-UNCONFIRMED"), "{car}");
+
+    // An amended contract is another file, and no correction.
+    office.attach(&id, &["sales-contract"]).await;
+    submit(&office, &id).await;
+    office.wait_for(&id, "caseState", "CASE_STATE_READY").await;
+    office.server.stop().await;
+}
