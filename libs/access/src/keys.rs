@@ -48,12 +48,14 @@ static GENERATION: AtomicU64 = AtomicU64::new(0);
 
 /// Most ids of missing keys that one issuer's set remembers. Anybody can send a token with a new one.
 const MAX_MISSING_KEYS: usize = 256;
+/// A generation that no key set has.
+const WITHDRAWN: u64 = u64::MAX;
 
 struct JwksState {
     key_set: RwLock<Arc<KeySet>>,
     refresh_requested: AtomicBool,
-    /// The ids of keys that tokens named in vain or that the issuer withdrew, each with the generation
-    /// of the key set at that time.
+    /// The ids of keys that tokens named in vain, each with the generation of the key set at that
+    /// time, and of those that the issuer withdrew, each with [`WITHDRAWN`].
     missing_keys: Mutex<HashMap<String, u64>>,
 }
 
@@ -110,7 +112,7 @@ impl Jwks {
             .keys()
             .filter(|kid| key_set.find(kid).is_none());
         self.lock_missing_keys()
-            .extend(withdrawn.map(|kid| (kid.clone(), previous.generation)));
+            .extend(withdrawn.map(|kid| (kid.clone(), WITHDRAWN)));
         Ok(())
     }
 
@@ -134,7 +136,7 @@ impl Jwks {
 
         let mut missing_keys = self.lock_missing_keys();
         if missing_keys.len() >= MAX_MISSING_KEYS {
-            missing_keys.clear();
+            missing_keys.retain(|_, generation| *generation == WITHDRAWN);
         }
         let first_missed_in = missing_keys
             .entry(kid.to_owned())

@@ -168,6 +168,11 @@ fn verify_service_signed_token(
 /// Returns a temporary refusal if the token names an outside issuer whose keys must be fetched
 /// first. Such a token may well be valid.
 fn refusal_if_key_may_be_new(issuers: &[Issuer], token: &Token<'_>) -> Option<Refusal> {
+    let own_keys = issuers[OWN_ISSUER_INDEX].keys.key_set();
+    if own_keys.find(&token.header.kid).is_some() {
+        return None;
+    }
+
     let claims: serde_json::Value = token.claims().ok()?;
     let name = claims["iss"].as_str()?;
 

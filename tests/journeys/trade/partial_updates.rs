@@ -11,6 +11,7 @@ on_own_installation!(
     mask_changes_only_the_named_fields_of_a_contract,
     after_sales_terms_need_only_an_update_before_the_submission,
     after_sales_terms_are_a_correction_after_the_submission,
+    update_that_omits_terms_or_language_takes_nothing_from_the_scan,
 );
 
 async fn update_contract(office: &Office, mask: &str, contract: Value) -> Value {
@@ -63,6 +64,11 @@ async fn mask_changes_only_the_named_fields_of_a_company(settings: Settings) {
     outdated["etag"] = before["etag"].clone();
     for (party, request, refusal) in [
         (CLERK, outdated, "ETAG_MISMATCH"),
+        (
+            CLERK,
+            change("phone", json!({ "etag": before["etag"] })),
+            "ETAG_MISMATCH",
+        ),
         (CLERK, change("fone", json!({})), "INVALID_FIELDS"),
         (CLERK, change("name", json!({})), "INVALID_FIELDS"),
         (
@@ -143,9 +149,8 @@ async fn submit(office: &Office, id: &str) {
 
 async fn after_sales_terms_need_only_an_update_before_the_submission(settings: Settings) {
     let office = Office::open(settings).await;
-    let id = office.prepare(&electric_car()).await;
-
     set_after_sales_terms(&office, false).await;
+    let id = office.prepare(&electric_car()).await;
     let car = office.car(&id).await;
     assert_eq!(
         task(&car, "DOCUMENTS")["action"],
@@ -172,6 +177,13 @@ async fn after_sales_terms_are_a_correction_after_the_submission(settings: Setti
     );
 
     set_after_sales_terms(&office, true).await;
+    let car = office.car(&id).await;
+    assert_eq!(
+        task(&car, "DOCUMENTS")["action"],
+        "TASK_ACTION_CORRECT_CONTRACT"
+    );
+
+    office.attach_shared_documents().await;
     submit(&office, &id).await;
     let car = office
         .wait_for(&id, "caseState", "CASE_STATE_NEEDS_INFORMATION")
@@ -182,5 +194,32 @@ async fn after_sales_terms_are_a_correction_after_the_submission(settings: Setti
     office.attach(&id, &["sales-contract"]).await;
     submit(&office, &id).await;
     office.wait_for(&id, "caseState", "CASE_STATE_READY").await;
+    office.server.stop().await;
+}
+
+async fn update_that_omits_terms_or_language_takes_nothing_from_the_scan(settings: Settings) {
+    let office = Office::open(settings).await;
+    update_contract(&office, "language", json!({ "language": "ru" })).await;
+    let id = office.prepare(&electric_car()).await;
+    let mut terms = Office::contract_terms();
+    terms.as_object_mut().unwrap().remove("afterSalesTerms");
+
+    office
+        .post(
+            &format!("/v1/contracts/{}:update", office.contract_id),
+            json!({ "contract": terms }),
+        )
+        .await;
+    submit(&office, &id).await;
+
+    office
+        .wait_for(&id, "caseState", "CASE_STATE_NEEDS_INFORMATION")
+        .await;
+    let decision = office.get(&format!("/v1/cases/{id}")).await["decision"].to_string();
+    assert!(
+        decision.contains("DOC-NO-CHINESE-TRANSLATION"),
+        "{decision}"
+    );
+    assert!(!decision.contains("DOC-NO-AFTER-SALES-TERMS"), "{decision}");
     office.server.stop().await;
 }

@@ -69,7 +69,7 @@ fn render_recommended_methods() -> String {
         )
     });
     format!(
-        "| task | method | always required |\n|---|---|---|{}",
+        "| task | method | required fields |\n|---|---|---|{}",
         rows.collect::<String>()
     )
 }

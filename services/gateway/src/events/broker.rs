@@ -12,10 +12,9 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use async_nats::jetstream::Context;
-use async_nats::jetstream::context::PublishErrorKind;
 use async_nats::jetstream::message::PublishMessage;
 use async_nats::jetstream::stream::{
-    Config as StreamConfig, Info, LastRawMessageErrorKind, Stream,
+    Config as StreamConfig, Info, LastRawMessageErrorKind, RawMessageErrorKind, Stream,
 };
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
@@ -40,6 +39,8 @@ const MIN_BACKOFF: Duration = Duration::from_secs(1);
 const MAX_BACKOFF: Duration = Duration::from_secs(30);
 /// Header with an event's sequence number in its tenant's log.
 const SEQUENCE_HEADER: &str = "Tongguan-Sequence";
+/// Stands between an event's id and a number, in the `Nats-Msg-Id` of an event that replaces a deleted message.
+const ID_SEPARATOR: char = '/';
 
 /// Error text if the stream has lost messages during a session.
 const STREAM_REPLACED: &str = "the stream was recreated or restored";
@@ -61,7 +62,7 @@ struct JetStreamSession {
     context: Context,
     stream: Stream,
     identity: String,
-    /// Sequence number of the stream's last message. The broker refuses an event if the stream ends elsewhere.
+    /// Sequence number of the stream's last message. An event with a lower one shows that the stream was replaced.
     last_sequence: u64,
     /// Tenants whose newest event in the stream was already looked up.
     looked_up: HashSet<Tenant>,
@@ -149,7 +150,11 @@ impl NatsPublisher {
         let stream = context.get_or_create_stream(stream_config).await?;
 
         let info = stream.cached_info();
-        ensure_stream_takes_prefix(&info.config, &self.config.prefix)?;
+        // The server may still map the subjects to those of the stream, so publishing goes on.
+        if let Err(error) = ensure_stream_takes_prefix(&info.config, &self.config.prefix) {
+            tracing::warn!(%error, "the broker may not store the events");
+        }
+
         let identity = stream_identity(info);
         self.store
             .delete_cursors_beyond(&identity, info.state.last_sequence)
@@ -239,34 +244,31 @@ impl NatsPublisher {
     ) -> Result<(), SessionError> {
         let subject = format!("{}.{tenant}.{}", self.config.prefix, event.kind);
         let message = PublishMessage::build()
-            .message_id(event.id.to_string())
             .header(SEQUENCE_HEADER, event.sequence.to_string())
             .payload(webhook_body(event, self.config.sees_vins).into());
 
-        // A replaced stream must not get the event out of its order. Deleting it afterwards would not do, because the broker
-        // remembers its id, and would drop it as a duplicate when its turn comes.
+        // `Nats-Expected-Last-Sequence` would keep the event out of a replaced stream. But older servers store that header, and a
+        // stream that sources ours then drops the message.
+        let mut id = event.id.to_string();
         loop {
-            let expected = session.last_sequence;
-            let message = message.clone().expected_last_sequence(expected);
-            match session
+            let message = message.clone().message_id(&id);
+            let ack = session
                 .context
                 .send_publish(subject.clone(), message)
                 .await?
-                .await
-            {
-                Ok(ack) => {
-                    session.last_sequence = expected.max(ack.sequence);
-                    return Ok(());
-                }
-                // The stream may merely have got a message from somebody else.
-                Err(error) if error.kind() == PublishErrorKind::WrongLastSequence => {
-                    session.ensure_stream_is_whole().await?;
-                    if session.last_sequence == expected {
-                        return Err(error.into());
-                    }
-                }
-                Err(error) => return Err(error.into()),
+                .await?;
+
+            if ack.stream != self.config.stream {
+                return Ok(());
             }
+            if !ack.duplicate {
+                return session.confirm_order(ack.sequence).await;
+            }
+            if session.has_message(ack.sequence).await? {
+                return Ok(());
+            }
+            // The broker still remembers the id of a message that `confirm_order` deleted.
+            id = format!("{}{ID_SEPARATOR}{}", event.id, ack.sequence);
         }
     }
 }
@@ -313,6 +315,29 @@ impl JetStreamSession {
         Ok(())
     }
 
+    /// Fails if a new message went to a replaced stream, and deletes it there, because the earlier events must come first.
+    async fn confirm_order(&mut self, sequence: u64) -> Result<(), SessionError> {
+        // A gap is harmless if somebody else publishes to the same stream.
+        let has_gap = sequence > self.last_sequence + 1;
+        let is_replaced = sequence <= self.last_sequence
+            || has_gap && stream_identity(self.stream.info().await?) != self.identity;
+        if is_replaced {
+            self.stream.delete_message(sequence).await?;
+            return Err(STREAM_REPLACED.into());
+        }
+
+        self.last_sequence = sequence;
+        Ok(())
+    }
+
+    async fn has_message(&self, sequence: u64) -> Result<bool, SessionError> {
+        match self.stream.get_raw_message(sequence).await {
+            Ok(_) => Ok(true),
+            Err(error) if error.kind() == RawMessageErrorKind::NoMessageFound => Ok(false),
+            Err(error) => Err(error.into()),
+        }
+    }
+
     /// Returns the sequence number and id of the newest event that the stream holds under these subjects.
     async fn find_newest_sequence_and_id(
         &self,
@@ -326,7 +351,9 @@ impl JetStreamSession {
             Ok(message) => {
                 let header = |name: &str| message.headers.get(name).map(ToString::to_string);
                 let number = header(SEQUENCE_HEADER).and_then(|number| number.parse().ok());
-                Ok(number.zip(header("Nats-Msg-Id")))
+                let id = header("Nats-Msg-Id")
+                    .and_then(|id| id.split(ID_SEPARATOR).next().map(str::to_owned));
+                Ok(number.zip(id))
             }
             Err(error) if error.kind() == LastRawMessageErrorKind::NoMessageFound => Ok(None),
             Err(error) => Err(error.into()),

@@ -318,7 +318,11 @@ async fn stream_that_is_recreated_between_two_events_gets_each_once_and_in_order
     .unwrap();
     tongguan_storage::commit(tx).await.unwrap();
 
-    assert_eq!(server.wait_for_messages(3).await, before);
+    let after = server.wait_for_messages(3).await;
+    assert_eq!(after.len(), 3);
+    for (message, original) in after.iter().zip(&before) {
+        assert_eq!(message.body, original.body);
+    }
 
     tasks.stop().await;
     server.stop();
@@ -352,6 +356,28 @@ async fn broker_that_is_restored_while_no_event_occurs_gets_the_events_that_it_l
         list_ids(&before)
     );
 
+    tasks.stop().await;
+    server.stop();
+}
+
+#[tokio::test]
+#[ignore = "needs a NATS server: TONGGUAN_TEST_NATS names its program; tests/run all has one"]
+async fn events_carry_no_expectation_that_a_sourcing_stream_would_check_again() {
+    let mut server = NatsServer::start();
+    let database = tongguan_testkit::databases::sqlite(&migrations()).await;
+    let streams = FakeStreams::default();
+    streams.push_case_event("OPENED");
+    let tasks = Tasks::new();
+    let _env = publishing_env(&server, &streams, database, &tasks).await;
+    server.wait_for_messages(1).await;
+
+    let client = async_nats::connect(server.address()).await.unwrap();
+    let stream = jetstream::new(client).get_stream("TONGGUAN").await.unwrap();
+    let headers = stream.get_raw_message(1).await.unwrap().headers;
+
+    let mut names: Vec<String> = headers.iter().map(|(name, _)| name.to_string()).collect();
+    names.sort();
+    assert_eq!(names, ["Nats-Msg-Id", "Tongguan-Sequence"]);
     tasks.stop().await;
     server.stop();
 }

@@ -4,9 +4,8 @@ use tongguan_access::Caller;
 use tongguan_api::clearance::v1 as pb;
 
 use crate::error::Error;
-use crate::trade::domain::warning::SaleWarning;
 use crate::trade::service::Trade;
-use crate::trade::service::contracts::{CompanyView, ContractView};
+use crate::trade::service::contracts::{CompanyView, UpdatedContract};
 use crate::trade::wire::{contracts, update_mask};
 use crate::wire::decode_id;
 
@@ -21,7 +20,10 @@ pub(super) async fn update_company_fields(
 ) -> Result<CompanyView, Error> {
     let stated = request.company.clone().unwrap_or_default();
 
-    repeat_on_conflict(&request.etag, || async {
+    // `UpdateContract` reads the etag of the record, so a caller may well send it there.
+    let stated_etag = choose_etag(&request.etag, &stated.etag);
+
+    repeat_on_conflict(stated_etag, || async {
         let stored = pb::Company::from(trade.get_company(caller, &stated.code).await?);
         let merged = pb::Company {
             code: stored.code.clone(),
@@ -29,7 +31,7 @@ pub(super) async fn update_company_fields(
         };
 
         let company = contracts::decode_company(Some(merged))?;
-        let etag = choose_etag(&request.etag, &stored.etag);
+        let etag = choose_etag(stated_etag, &stored.etag);
         trade
             .save_company(caller, company, etag, request.confirms_numbers)
             .await
@@ -42,7 +44,7 @@ pub(super) async fn update_contract_fields(
     caller: &Caller,
     request: &pb::UpdateContractRequest,
     paths: &[String],
-) -> Result<(ContractView, Vec<SaleWarning>), Error> {
+) -> Result<UpdatedContract, Error> {
     let id = decode_id("contract_id", &request.contract_id)?;
     let stated = request.contract.clone().unwrap_or_default();
     let names_tax_number = paths

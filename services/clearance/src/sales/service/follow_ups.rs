@@ -81,7 +81,8 @@ impl Sales {
                     self.papers.take_off_papers(&exporter, &cases).await?;
                 }
                 FollowUpKind::ApplyTerms => {
-                    self.trade.apply_edited_terms(&exporter, chunk).await?;
+                    let cars = self.trade.apply_edited_terms(&exporter, chunk).await?;
+                    self.trade.update_contract_scans(&exporter, &cars).await?;
                 }
             }
             self.trade.store.finish_follow_up(follow_up, chunk).await?;

@@ -8,6 +8,7 @@ use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
 use super::Contract;
+use crate::cases::domain::State;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{Document, DocumentContent, DocumentKind, IssuerKind};
 use crate::cases::domain::evidence::InspectionEvidence;
@@ -140,24 +141,21 @@ fn fill_from_contract(document: &mut Document, contract: &Contract) {
     document.statements.language.clone_from(&contract.language);
 }
 
-/// The case's scan of its contract with what an update has changed; `None` if the scan stays as it is. A
-/// statement that differed from the previous version did not come from it, and is kept.
-pub fn restate_contract_scan(
-    case: &Case,
-    previous: &Contract,
-    next: &Contract,
-) -> Option<Document> {
+/// The case's scan of its contract, with the after-sales terms that the contract has got since. `None` if nothing is to be
+/// added, or if the case was submitted, because the change is then a correction.
+///
+/// Terms are never taken away: an update that omits them cannot be told from one that denies them.
+pub fn add_after_sales_terms(case: &Case, contract: &Contract) -> Option<Document> {
     let attached = case.latest_document(DocumentKind::Contract)?;
+    let is_due = case.state == State::Draft
+        && contract.after_sales_terms
+        && attached.statements.after_sales_terms == Some(false);
 
-    let mut restated = attached.clone();
-    let statements = &mut restated.statements;
-    if statements.after_sales_terms == Some(previous.after_sales_terms) {
-        statements.after_sales_terms = Some(next.after_sales_terms);
-    }
-    if statements.language == previous.language {
-        statements.language.clone_from(&next.language);
-    }
-    (restated != *attached).then_some(restated)
+    is_due.then(|| {
+        let mut scan = attached.clone();
+        scan.statements.after_sales_terms = Some(true);
+        scan
+    })
 }
 
 /// Fills the empty fields of an inspection body's document from the inspection on record: the issuer, and for a report its number

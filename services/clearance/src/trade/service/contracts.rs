@@ -7,14 +7,13 @@ use uuid::Uuid;
 
 use super::edits::{copy_terms_to_keep, detach_withdrawn_cases};
 use super::{Car, MAX_CARS, PageRequest, Trade};
+use crate::cases::domain::State;
 use crate::cases::domain::peer_events::AffectedCases;
-use crate::cases::domain::{Case, State};
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::restored_copy::is_issuing_suspended;
 use crate::error::Error;
 use crate::trade::domain::kept_terms::SaleTerms;
-use crate::trade::domain::scan::restate_contract_scan;
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::contracts::ContractEffects;
@@ -47,6 +46,9 @@ pub(crate) struct ContractView {
     pub(crate) contract: Contract,
     pub(crate) car_count: i64,
 }
+
+/// A new version of a contract, with the warnings about its licensed cars.
+pub(crate) type UpdatedContract = (ContractView, Vec<SaleWarning>);
 
 impl Trade {
     /// Stores an exporter's company data. Only that exporter or the operator may do so.
@@ -214,9 +216,9 @@ impl Trade {
         &self,
         caller: &Caller,
         update: &ContractUpdate,
-    ) -> Result<(ContractView, Vec<SaleWarning>), Error> {
+    ) -> Result<UpdatedContract, Error> {
         let edit = self.begin_edit(caller);
-        let (previous, view) = self.store_next_version(caller, update, &edit).await?;
+        let view = self.store_next_version(caller, update, &edit).await?;
 
         let ids = self
             .store
@@ -225,10 +227,7 @@ impl Trade {
         let mut warnings = Vec::new();
         for chunk in ids.chunks(MAX_CARS) {
             let cars = self.apply_edited_terms(caller, chunk).await?;
-            for car in cars.values() {
-                self.update_contract_scan(caller, &car.case, &previous, &view.contract)
-                    .await?;
-            }
+            self.update_contract_scans(caller, &cars).await?;
             for Car { case, trade } in cars
                 .values()
                 .filter(|car| !car.case.is_sale_cancelled && car.case.state != State::Invalidated)
@@ -249,30 +248,12 @@ impl Trade {
         Ok((view, warnings))
     }
 
-    /// Attaches the scan of the contract again if the update changes what the scan states. Only a car
-    /// that can still be submitted follows.
-    async fn update_contract_scan(
-        &self,
-        caller: &Caller,
-        case: &Case,
-        previous: &Contract,
-        next: &Contract,
-    ) -> Result<(), Error> {
-        match restate_contract_scan(case, previous, next) {
-            Some(scan) if case.can_be_submitted() => {
-                self.replace_document(caller, case, scan).await
-            }
-            _ => Ok(()),
-        }
-    }
-
-    /// Returns the previous version, and the new one.
     async fn store_next_version(
         &self,
         caller: &Caller,
         update: &ContractUpdate,
         edit: &TermsEdit,
-    ) -> Result<(Contract, ContractView), Error> {
+    ) -> Result<ContractView, Error> {
         let terms = &update.terms;
         for _ in 0..MAX_UPDATE_ATTEMPTS {
             let ContractView {
@@ -313,13 +294,10 @@ impl Trade {
                 .await?
             {
                 self.wake_worker.notify_one();
-                return Ok((
-                    stored,
-                    ContractView {
-                        contract,
-                        car_count,
-                    },
-                ));
+                return Ok(ContractView {
+                    contract,
+                    car_count,
+                });
             }
         }
         Err(Error::ChangedMeanwhile {

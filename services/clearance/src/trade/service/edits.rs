@@ -10,6 +10,7 @@ use super::{Car, Trade};
 use crate::cases::domain::{Case, State};
 use crate::error::Error;
 use crate::trade::domain::kept_terms::KeptTerms;
+use crate::trade::domain::scan::add_after_sales_terms;
 use crate::trade::domain::{Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::follow_ups::{FollowUp, FollowUpKind};
 use crate::trade::store::term_changes::TermsEdit;
@@ -73,6 +74,28 @@ impl Trade {
                 return Ok(cars);
             }
         }
+    }
+
+    /// Gives the attached scans of a contract the after-sales terms that it has got. A second run changes nothing.
+    pub(crate) async fn update_contract_scans(
+        &self,
+        caller: &Caller,
+        cars: &BTreeMap<Uuid, Car>,
+    ) -> Result<(), Error> {
+        for Car { case, trade } in cars.values() {
+            let contract = trade.contract.as_ref();
+            let Some(scan) = contract.and_then(|contract| add_after_sales_terms(case, contract))
+            else {
+                continue;
+            };
+
+            match self.replace_document(caller, case, scan).await {
+                // The car was submitted meanwhile, and its task will ask for a correction.
+                Ok(()) | Err(Error::Illegal(_)) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(())
     }
 }
 

@@ -368,19 +368,20 @@ fn choose_documents_action(
     situation: TaskListInput<'_>,
     requirements: &[MissingItem],
 ) -> TaskAction {
-    let contract = situation.trade.contract.as_ref();
-    let lacks_only_terms = contract.is_some_and(|contract| !contract.after_sales_terms)
-        && requirements
-            .iter()
-            .filter(|requirement| requirement.blocks && requirement.can_be_entered)
-            .all(|requirement| requirement.fault == "NO_AFTER_SALES_TERMS");
+    let lacks_only_terms = requirements
+        .iter()
+        .filter(|requirement| requirement.blocks && requirement.can_be_entered)
+        .all(|requirement| requirement.fault == "NO_AFTER_SALES_TERMS");
 
-    if !lacks_only_terms {
-        TaskAction::AttachDocuments
-    } else if situation.case.round == 0 {
-        TaskAction::UpdateContract
-    } else {
-        TaskAction::CorrectContract
+    match situation
+        .trade
+        .contract
+        .as_ref()
+        .filter(|_| lacks_only_terms)
+    {
+        Some(_) if situation.case.state != State::Draft => TaskAction::CorrectContract,
+        Some(contract) if !contract.after_sales_terms => TaskAction::UpdateContract,
+        _ => TaskAction::AttachDocuments,
     }
 }
 

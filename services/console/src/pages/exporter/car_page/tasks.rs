@@ -248,7 +248,9 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
         TaskKind::Inspection => return list_inspection_links(car, task, context),
         TaskKind::Documents => {
             add_link(
-                can_change && task.state() != TaskState::ToDo,
+                can_change
+                    && (task.state() != TaskState::ToDo
+                        || task.action() == TaskAction::CorrectContract),
                 for_car(address::Scans.into()),
                 text!(language, "exporter-task-action-attach-documents"),
             );
