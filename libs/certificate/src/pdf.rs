@@ -1,6 +1,6 @@
 //! The certificate as a PDF on A4, with its font subset embedded.
 //!
-//! The content is that of the HTML page without the photograph. The QR text is also in the file's keywords, so that a program can
+//! Page 1 has what an officer needs, in English and Chinese. The sources and the other languages follow. The QR text is also in the file's keywords, so that a program can
 //! read it without finding the picture.
 
 mod layout;
@@ -14,6 +14,7 @@ use crate::error::{Error, Result};
 use crate::print_content::{self, bilingual};
 use crate::print_details::PrintDetails;
 use crate::qr::QrMatrix;
+use crate::record::Record;
 use layout::{PAGE_HEIGHT, PAGE_WIDTH, PageWriter};
 
 /// The large code, which contains the certificate.
@@ -43,7 +44,7 @@ impl Certificate {
     ) -> Result<Vec<u8>> {
         let text = self.to_qr_text()?;
         let mut font = Fonts::default();
-        let pages = draw_pages(self, details, exporter_name, &mut font)?;
+        let pages = draw_pages(self, details, exporter_name, &mut font);
         let address = details.verification_url(self.record().id);
         assemble_pdf(self, &text, address.as_deref(), &font, &pages)
     }
@@ -55,24 +56,41 @@ fn draw_pages(
     details: &PrintDetails<'_>,
     exporter_name: &str,
     font: &mut Fonts,
-) -> Result<Vec<Vec<u8>>> {
+) -> Vec<Vec<u8>> {
     let record = certificate.record();
     let mut page = PageWriter::new(font);
 
+    draw_first_page(&mut page, record, details, exporter_name);
+    page.start_page();
+    draw_sources_and_summaries(&mut page, record, details);
+    page.finish()
+}
+
+/// Draws the watermark, the title and the headline, with which both parts begin.
+fn draw_head(page: &mut PageWriter<'_>, record: &Record, details: &PrintDetails<'_>) {
     let headline = print_content::headline(record, details);
     if let Some(watermark) = &headline.watermark {
         page.draw_watermark(watermark);
     }
+
     let number = (
         bilingual(message!("certificate-number")),
         record.id.to_string(),
     );
     page.draw_title(print_content::title_in_english_and_chinese(), &number);
     page.draw_headline(&headline);
-    for line in print_content::caution_lines(details) {
-        page.draw_warning(&line, 9.0);
-    }
-    page.draw_paragraph(&bilingual(message!("certificate-notice")), 8.0);
+}
+
+fn draw_first_page(
+    page: &mut PageWriter<'_>,
+    record: &Record,
+    details: &PrintDetails<'_>,
+    exporter_name: &str,
+) {
+    draw_head(page, record, details);
+    page.draw_warnings(&print_content::caution_lines(details));
+    page.draw_key_fields(&print_content::decision_fields(record, details));
+    page.draw_paragraph(&bilingual(message!("certificate-notice")));
 
     page.draw_codes_and_car(
         details.verification_url(record.id).as_deref(),
@@ -85,16 +103,9 @@ fn draw_pages(
         details,
         exporter_name,
     ));
-    page.draw_sources(
-        &bilingual(message!("certificate-sources-heading")),
-        &print_content::source_rows(details),
-    );
-
-    page.draw_question(message!("certificate-question-found"));
-    page.draw_key_fields(&print_content::decision_fields(record, details));
 
     page.draw_question(message!("certificate-question-action"));
-    page.draw_paragraph(&print_content::action_line(record, details), 7.4);
+    page.draw_paragraph(&print_content::action_line(record, details));
     let conditions = print_content::condition_lines(record, details);
     if !conditions.is_empty() {
         page.draw_conditions(
@@ -102,6 +113,22 @@ fn draw_pages(
             &conditions,
         );
     }
+
+    if print_content::has_unsigned_data(details) || !exporter_name.is_empty() {
+        page.draw_paragraph(&bilingual(message!("certificate-unsigned-footnote")));
+    }
+}
+
+fn draw_sources_and_summaries(
+    page: &mut PageWriter<'_>,
+    record: &Record,
+    details: &PrintDetails<'_>,
+) {
+    draw_head(page, record, details);
+    page.draw_sources(
+        &bilingual(message!("certificate-sources-heading")),
+        &print_content::source_rows(details),
+    );
     page.draw_horizontal_line();
 
     for language in print_content::SUMMARY_LANGUAGES {
@@ -112,22 +139,6 @@ fn draw_pages(
         let paragraph = format!("{headline} {summary} {no_photograph} {warning}");
         page.draw_labelled_paragraph(language.native_name(), paragraph.trim());
     }
-    if print_content::has_unsigned_data(details) || !exporter_name.is_empty() {
-        page.draw_paragraph(&bilingual(message!("certificate-unsigned-footnote")), 6.5);
-    }
-
-    let fields: Vec<_> = record
-        .fields()?
-        .into_iter()
-        .filter(|(name, _)| !print_content::is_only_for_programs(name, record, details))
-        .map(|(name, value)| format!("{name}\u{a0}= {value}"))
-        .collect();
-    page.draw_record_in_small_print(
-        &bilingual(message!("certificate-record-heading")),
-        &fields.join("   "),
-    );
-
-    Ok(page.finish())
 }
 
 /// Isolates a value with Unicode characters that are not drawn, so that it keeps its direction inside Arabic text.
@@ -286,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn paper_answers_in_the_order_of_the_verification_page() {
+    fn paper_has_the_decision_and_then_the_questions_of_the_verification_page() {
         let certificate = sample_certificate(|_| {});
 
         let lines = extract_lines(
@@ -297,11 +308,11 @@ mod tests {
 
         let text = lines.concat();
         let parts = [
+            "Decision",
             "Is it genuine?",
             "/console/verify",
             certificate.record().vehicle.vin.as_str(),
             "远行汽车",
-            "What was found?",
             "What to do now",
         ];
         assert!(parts.map(|part| text.find(part).expect(part)).is_sorted());
@@ -321,7 +332,7 @@ mod tests {
                 conditions: vec![condition; count],
                 ..PrintDetails::default()
             };
-            for page in draw_pages(&certificate, &details, "", &mut font).unwrap() {
+            for page in draw_pages(&certificate, &details, "", &mut font) {
                 let page = String::from_utf8_lossy(&page);
                 let placed = page.lines().filter_map(|line| line.strip_suffix(" Tm"));
                 let heights = placed.map(|matrix: &str| -> f32 {
@@ -334,23 +345,30 @@ mod tests {
     }
 
     #[test]
-    fn the_page_shows_every_field_of_the_record() {
+    fn first_page_has_the_decision_and_the_car_in_type_of_nine_points_or_more() {
         let vectors: serde_json::Value =
             serde_json::from_str(include_str!("../vectors/v1.json")).unwrap();
         for vector in vectors["certificates"].as_array().unwrap() {
             let certificate = Certificate::from_qr_text(vector["qr"].as_str().unwrap()).unwrap();
             let mut font = Fonts::default();
-            let content =
-                draw_pages(&certificate, &PrintDetails::default(), "", &mut font).unwrap();
-            assert_eq!(content.len(), 1);
+            let content = draw_pages(&certificate, &PrintDetails::default(), "", &mut font);
+            assert_eq!(content.len(), 2);
+            let first_page = String::from_utf8_lossy(&content[0]);
+            let sizes = first_page
+                .lines()
+                .filter_map(|line| line.strip_suffix(" Tf"));
+            let smallest = sizes
+                .map(|font| -> f32 { font.rsplit(' ').next().unwrap().parse().unwrap() })
+                .reduce(f32::min);
+            assert!(smallest.unwrap() >= 9.0, "{smallest:?}");
+
             let bare = |text: &str| text.split_whitespace().collect::<String>();
             let page = bare(
                 &extract_lines(&certificate.to_pdf(&PrintDetails::default()).unwrap()).concat(),
             );
-
-            for (name, value) in certificate.record().fields().unwrap() {
-                assert!(page.contains(&bare(&format!("{name}={value}"))), "{name}");
-            }
+            let (_, record) = page.split_once("Decision").unwrap();
+            assert!(record.contains(certificate.record().vehicle.vin.as_str()));
+            assert!(!page.contains('='), "{page}");
             assert!(page.contains("Notanofficialpermit"));
             assert!(page.contains("Nophotographispartofthispage"));
             assert!(!page.contains("Photograph") && !page.contains("和照片"));

@@ -20,9 +20,9 @@ const CODE_SIDE: f32 = 213.0;
 const SMALL_CODE_SIDE: f32 = 68.0;
 /// Height of a line, as a multiple of its font size.
 const LINE_SPACING: f32 = 1.2;
-/// Font size of the label above a value.
-const LABEL_SIZE: f32 = 6.0;
-const QUESTION_SIZE: f32 = 9.5;
+/// Font size of paragraphs and labels, and the smallest on the first page.
+const TEXT_SIZE: f32 = 9.0;
+const QUESTION_SIZE: f32 = 10.5;
 /// Least space between two fields in a line.
 const FIELD_GAP: f32 = 6.0;
 
@@ -56,8 +56,14 @@ impl<'f> PageWriter<'f> {
 
     /// Starts a new page if the current page has less than `height` left.
     fn start_page_unless_height_fits(&mut self, height: f32) {
-        let is_page_empty = self.y >= PAGE_HEIGHT - MARGIN;
-        if self.y - height < MARGIN && !is_page_empty {
+        if self.y - height < MARGIN {
+            self.start_page();
+        }
+    }
+
+    /// Starts a new page, unless the current one is empty.
+    pub(super) fn start_page(&mut self) {
+        if self.y < PAGE_HEIGHT - MARGIN {
             let content = std::mem::replace(&mut self.content, Content::new());
             self.finished_pages.push(content.finish().into_vec());
             self.y = PAGE_HEIGHT - MARGIN;
@@ -70,10 +76,10 @@ impl<'f> PageWriter<'f> {
     }
 
     /// A paragraph over the whole width.
-    pub(super) fn draw_paragraph(&mut self, text: &str, size: f32) {
-        let height = self.measure_text_height(text, size, WIDTH);
+    pub(super) fn draw_paragraph(&mut self, text: &str) {
+        let height = self.measure_text_height(text, TEXT_SIZE, WIDTH);
         self.start_page_unless_height_fits(height);
-        self.y = self.draw_text(text, size, MARGIN, WIDTH, self.y) - size * 0.45;
+        self.y = self.draw_text(text, TEXT_SIZE, MARGIN, WIDTH, self.y) - 6.0;
     }
 
     /// Draws a text large and faint across the sheet, behind everything else.
@@ -100,7 +106,6 @@ impl<'f> PageWriter<'f> {
         const NUMBER_WIDTH: f32 = 190.0;
         const ENGLISH_SIZE: f32 = 17.0;
         const CHINESE_SIZE: f32 = 12.0;
-        const NUMBER_SIZE: f32 = 8.5;
 
         let top = self.y;
         self.set_accent_colour();
@@ -108,7 +113,7 @@ impl<'f> PageWriter<'f> {
         self.y = self.draw_bold_text(chinese, CHINESE_SIZE, MARGIN, WIDTH, y) - 5.0;
 
         let left = PAGE_WIDTH - MARGIN - NUMBER_WIDTH;
-        self.draw_field(number, NUMBER_SIZE, false, left, NUMBER_WIDTH, top - 14.0);
+        self.draw_field(number, TEXT_SIZE, false, left, NUMBER_WIDTH, top - 10.0);
 
         self.set_accent_colour();
         self.content
@@ -127,12 +132,18 @@ impl<'f> PageWriter<'f> {
             HeadlineKind::RecordedByAuthority => ACCENT_COLOUR,
             _ => DARK_AMBER,
         };
-        self.draw_in_frame(&[(&headline.title, 12.0), (&headline.meaning, 8.0)], colour);
+        self.draw_in_frame(
+            &[(&headline.title, 14.0), (&headline.meaning, TEXT_SIZE)],
+            colour,
+        );
     }
 
-    /// A paragraph in a red frame.
-    pub(super) fn draw_warning(&mut self, text: &str, size: f32) {
-        self.draw_in_frame(&[(text, size)], DARK_RED);
+    /// Paragraphs in one red frame. Draws nothing without any.
+    pub(super) fn draw_warnings(&mut self, warnings: &[String]) {
+        let paragraphs: Vec<_> = warnings.iter().map(|text| (text.as_str(), 10.0)).collect();
+        if !paragraphs.is_empty() {
+            self.draw_in_frame(&paragraphs, DARK_RED);
+        }
     }
 
     /// Draws bold paragraphs, each with its font size, in one frame.
@@ -169,10 +180,10 @@ impl<'f> PageWriter<'f> {
 
     /// Draws the most important fields side by side on a coloured background.
     pub(super) fn draw_key_fields(&mut self, fields: &[LabelledValue]) {
-        const SIZE: f32 = 11.0;
+        const SIZE: f32 = 13.0;
         const PADDING: f32 = 7.0;
         const INNER_WIDTH: f32 = WIDTH - 2.0 * PADDING;
-        const LINE_HEIGHT: f32 = 24.0;
+        const LINE_HEIGHT: f32 = 29.0;
 
         let lines = self.wrap_fields(fields, SIZE, INNER_WIDTH);
         let height = PADDING + LINE_HEIGHT * lines.len() as f32;
@@ -192,8 +203,8 @@ impl<'f> PageWriter<'f> {
 
     /// Fields side by side.
     pub(super) fn draw_field_row(&mut self, fields: &[LabelledValue]) {
-        const SIZE: f32 = 8.0;
-        const LINE_HEIGHT: f32 = 20.0;
+        const SIZE: f32 = 9.5;
+        const LINE_HEIGHT: f32 = 25.0;
 
         let lines = self.wrap_fields(fields, SIZE, WIDTH);
         self.start_page_unless_height_fits(LINE_HEIGHT * lines.len() as f32);
@@ -213,7 +224,7 @@ impl<'f> PageWriter<'f> {
 
         for field in fields {
             let (label, value) = field;
-            let label_width = self.measure_text_width(label, LABEL_SIZE);
+            let label_width = self.measure_text_width(label, TEXT_SIZE);
             let value_width = self.measure_text_width(value, size);
             let field_width = (label_width.max(value_width) + FIELD_GAP).min(width);
             if field_width > remaining {
@@ -268,7 +279,7 @@ impl<'f> PageWriter<'f> {
     /// Draws the table that says who stands behind the facts, and shades the rows that only the exporter declared. Draws nothing
     /// without rows.
     pub(super) fn draw_sources(&mut self, label: &str, rows: &[SourceRow]) {
-        const SIZE: f32 = 6.4;
+        const SIZE: f32 = 8.0;
         const LABEL_WIDTH: f32 = 142.0;
         const TEXT_LEFT: f32 = MARGIN + LABEL_WIDTH + 6.0;
         const TEXT_WIDTH: f32 = WIDTH - LABEL_WIDTH - 8.0;
@@ -276,7 +287,6 @@ impl<'f> PageWriter<'f> {
             return;
         }
 
-        self.y += 5.0;
         self.draw_label(label);
         for row in rows {
             let label_height = self.measure_text_height(&row.label, SIZE, LABEL_WIDTH);
@@ -305,17 +315,15 @@ impl<'f> PageWriter<'f> {
 
     /// Draws the conditions under a label, each on its own lines.
     pub(super) fn draw_conditions(&mut self, label: &str, lines: &[String]) {
-        const SIZE: f32 = 7.4;
         const INDENT: f32 = 10.0;
 
-        self.y += 4.0;
         self.draw_label(label);
 
         for line in lines {
-            let height = self.measure_text_height(line, SIZE, WIDTH - INDENT);
+            let height = self.measure_text_height(line, TEXT_SIZE, WIDTH - INDENT);
             self.start_page_unless_height_fits(height);
-            self.draw_text("·", SIZE, MARGIN + 2.0, 8.0, self.y);
-            self.y = self.draw_text(line, SIZE, MARGIN + INDENT, WIDTH - INDENT, self.y) - 1.5;
+            self.draw_text("·", TEXT_SIZE, MARGIN + 2.0, 8.0, self.y);
+            self.y = self.draw_text(line, TEXT_SIZE, MARGIN + INDENT, WIDTH - INDENT, self.y) - 1.5;
         }
         self.y -= 6.0;
     }
@@ -333,7 +341,7 @@ impl<'f> PageWriter<'f> {
         let caption = bilingual(message!("certificate-scan-caption"));
         let caption_bottom = self.draw_bold_text(
             &caption,
-            7.2,
+            TEXT_SIZE,
             CODE_LEFT + 8.0,
             CODE_SIDE - 16.0,
             top - CODE_SIDE,
@@ -345,17 +353,17 @@ impl<'f> PageWriter<'f> {
             let (left, width) = (MARGIN + SMALL_CODE_SIDE, COLUMN_WIDTH - SMALL_CODE_SIDE);
             let below = self.draw_text(
                 &bilingual(message!("certificate-page-caption")),
-                7.4,
+                TEXT_SIZE,
                 left,
                 width,
                 self.y - 6.0,
             );
-            self.draw_text(address, 6.5, left, width, below - 2.0);
-            self.y -= SMALL_CODE_SIDE;
+            let below = self.draw_text(address, TEXT_SIZE, left, width, below - 2.0);
+            self.y = (self.y - SMALL_CODE_SIDE).min(below - 4.0);
         } else {
             self.y = self.draw_text(
                 &bilingual(message!("certificate-how-to-check")),
-                7.4,
+                TEXT_SIZE,
                 MARGIN,
                 COLUMN_WIDTH,
                 self.y,
@@ -369,7 +377,7 @@ impl<'f> PageWriter<'f> {
                 let row_top = self.y;
                 for (field, left) in pair.iter().zip([MARGIN, MARGIN + FIELD_WIDTH]) {
                     self.y = self.y.min(
-                        self.draw_field(field, 9.0, false, left, FIELD_WIDTH - 6.0, row_top) - 4.0,
+                        self.draw_field(field, 10.0, false, left, FIELD_WIDTH - 6.0, row_top) - 4.0,
                     );
                 }
             }
@@ -380,8 +388,9 @@ impl<'f> PageWriter<'f> {
 
     /// Draws a heading, on the page on which its answer begins.
     pub(super) fn draw_question(&mut self, question: Message) {
-        const ANSWER_HEIGHT: f32 = 70.0;
+        const ANSWER_HEIGHT: f32 = 45.0;
 
+        self.y -= 5.0;
         self.start_page_unless_height_fits(ANSWER_HEIGHT);
         self.set_accent_colour();
         self.y =
@@ -400,7 +409,7 @@ impl<'f> PageWriter<'f> {
         top: f32,
     ) -> f32 {
         self.content.set_fill_gray(0.35);
-        let y = self.draw_text(label, LABEL_SIZE, left, width, top);
+        let y = self.draw_text(label, TEXT_SIZE, left, width, top);
         self.content.set_fill_gray(0.0);
         if bold {
             self.draw_bold_text(value, size, left, width, y)
@@ -409,43 +418,26 @@ impl<'f> PageWriter<'f> {
         }
     }
 
-    /// All fields of the record in small print, on one page.
-    pub(super) fn draw_record_in_small_print(&mut self, label: &str, text: &str) {
-        const SIZE: f32 = 5.5;
-        let height = self.measure_text_height(text, SIZE, WIDTH);
-        self.start_page_unless_height_fits(height + 14.0);
-        self.draw_horizontal_line();
-        self.draw_label(label);
-        self.draw_paragraph(text, SIZE);
-    }
-
     /// Draws a small label above the next content.
     pub(super) fn draw_label(&mut self, text: &str) {
         self.set_accent_colour();
-        self.y = self.draw_text(text, LABEL_SIZE, MARGIN, WIDTH, self.y) - 1.0;
+        self.y = self.draw_text(text, TEXT_SIZE, MARGIN, WIDTH, self.y) - 1.0;
         self.set_black_colour();
     }
 
     /// Draws a paragraph beside its label.
     pub(super) fn draw_labelled_paragraph(&mut self, label: &str, text: &str) {
         const LABEL_WIDTH: f32 = 48.0;
-        const LABEL_FONT_SIZE: f32 = 7.0;
-        const TEXT_FONT_SIZE: f32 = 7.8;
+        const SIZE: f32 = 8.5;
 
-        let height = self.measure_text_height(text, TEXT_FONT_SIZE, WIDTH - LABEL_WIDTH);
+        let height = self.measure_text_height(text, SIZE, WIDTH - LABEL_WIDTH);
         self.start_page_unless_height_fits(height);
         let top = self.y;
 
         self.set_accent_colour();
-        self.draw_text(label, LABEL_FONT_SIZE, MARGIN, LABEL_WIDTH, top);
+        self.draw_text(label, SIZE, MARGIN, LABEL_WIDTH, top);
         self.set_black_colour();
-        self.y = self.draw_text(
-            text,
-            TEXT_FONT_SIZE,
-            MARGIN + LABEL_WIDTH,
-            WIDTH - LABEL_WIDTH,
-            top,
-        ) - 4.0;
+        self.y = self.draw_text(text, SIZE, MARGIN + LABEL_WIDTH, WIDTH - LABEL_WIDTH, top) - 4.0;
     }
 
     fn set_accent_colour(&mut self) {
