@@ -125,7 +125,7 @@ const inviteInspectionBody = async (user, inspector) => {
 };
 
 const enterContract = async (user) => {
-  await user.click(link(user, "录入出口合同"));
+  await user.click(link(user, "录入销售合同"));
   await user.choose(field(user, "目的国"), "哈萨克斯坦");
   await fillContract(user, "HT-0001");
   await user.look("contracts");
@@ -314,7 +314,7 @@ const enterPaperReports = async (user, cars, contracts = ["HT-0001"]) => {
   await user.choose(cell(user, "检测结论", only), "合格");
   for (const car of cars) {
     await user.fill(cell(user, "报告编号", car), `JC-${car.number}`);
-    await user.fill(cell(user, "里程表读数", car), String(car.kilometres + 30));
+    await user.fill(cell(user, "表显里程", car), String(car.kilometres + 30));
   }
   await user.look("report-results");
   await user.click(button(user, "保存"));

@@ -229,10 +229,9 @@ const readBlockedCar = async (user) => {
   await openCar(user, barred);
   assert.equal(await page.innerText("h1 .tag"), status);
   assert.match(await page.innerText("#next-steps"), /右.*更正车辆信息.*改签或取消销售/s);
-  assert.match(await page.innerText(".summary"), /表显里程\s+\d+ 公里/);
-  await user.click(page.locator("#next-steps summary").first());
+  assert.match(await page.innerText(".summary"), /表显里程\s+[\d,]+\s公里/);
   await user.click(page.locator(".why summary:visible").first());
-  assert.match(await page.locator(".why[open] p").first().innerText(), /\p{Script=Han}{8}/u);
+  assert.match(await page.locator(".why[open] small").first().innerText(), /方向盘位置：右舵/);
   await user.look("car-blocked");
 
   const address = page.url();
@@ -256,7 +255,7 @@ const correctStatusAndMileage = async (user) => {
     await uploadStock(user, [{ ...car, kilometres: 34_000 }]);
     await user.click(page.locator("main .actions button").first());
   });
-  assert.match(await page.innerText(".summary"), /34000 公里/);
+  assert.match(await page.innerText(".summary"), /34,000\s公里/);
 
   await enterStatus("补充信息", "被盗抢");
   assert.equal(await page.innerText("h1 .tag"), "受阻");
@@ -446,10 +445,10 @@ const inspectAgainOnPaper = async (user) => {
 
   await user.click(link(user, "更正录入错误"));
   await user.choose(cell("检测结论"), "不合格");
-  await user.fill(cell("里程表读数"), "3854");
+  await user.fill(cell("表显里程"), "3854");
   await user.click(button(user, "保存"));
   assert.match(await page.innerText(".field.invalid"), /已登记的里程为 38517 公里/);
-  await user.fill(cell("里程表读数"), "38,540");
+  await user.fill(cell("表显里程"), "38,540");
   await user.click(button(user, "保存"));
 
   await user.click(clerk.nextStep(user, "上传复检报告"));
@@ -457,7 +456,7 @@ const inspectAgainOnPaper = async (user) => {
   await user.click(button(user, "上传"));
   await user.click(field(user, "这些单证已加盖签发单位公章"));
   await user.click(button(user, "确认归档"));
-  for (const [question, text] of Object.entries({ 报告编号: "JC-9", 里程表读数: "38560", 检测日期: clerk.dayIn(0) })) await user.fill(cell(question), text);
+  for (const [question, text] of Object.entries({ 报告编号: "JC-9", 表显里程: "38560", 检测日期: clerk.dayIn(0) })) await user.fill(cell(question), text);
   await user.choose(cell("检测结论"), "合格");
   await user.click(button(user, "保存"));
   assert.match(await mainText(user), /检测不合格.{1,20}出口企业自报/);
@@ -511,7 +510,7 @@ const keepTyping = async (user) => {
   await user.click(field(user, "这些单证已加盖签发单位公章"));
   await user.click(button(user, "确认归档"));
   assert.equal(await page.getByLabel("资质证书编号").inputValue(), "CMA-260001");
-  for (const [name, text] of Object.entries({ 报告编号: "JC-2", 里程表读数: "38560", 检测日期: clerk.dayIn(0) })) await user.fill(clerk.cell(user, name, cars[1]), text);
+  for (const [name, text] of Object.entries({ 报告编号: "JC-2", 表显里程: "38560", 检测日期: clerk.dayIn(0) })) await user.fill(clerk.cell(user, name, cars[1]), text);
   await user.choose(clerk.cell(user, "检测结论", cars[1]), "合格");
   await user.click(button(user, "保存"));
   await link(user, "检测机构自我声明.pdf").waitFor();

@@ -204,7 +204,7 @@ const main = async () => {
 
     await page.goto(`${origin}/console/cases?vin=${vin}`);
     await page.click("#answers table a");
-    await page.locator("#decision[open]").waitFor();
+    await page.locator("#held, #decision[open]").first().waitFor();
     assert.equal(await page.locator("form[action$=submit], form[action$=withdraw], a[href*='/move'], #attach").count(), 0);
   });
 
@@ -227,7 +227,7 @@ const main = async () => {
     await page.fill("#consent", "mandate-1");
     await page.click("main button");
     await page.waitForLoadState();
-    assert.match(await page.textContent(".lead"), /turned back.*121\u{a0}300 km/su);
+    assert.match(await page.textContent(".lead"), /turned back.*121,300\u{a0}km/su);
     assert.ok((await page.locator("tbody tr").count()) > known + 5 && (await page.locator(".chart .doubt").count()) > 0);
     await sound(page, "odometer");
   });

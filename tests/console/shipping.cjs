@@ -108,6 +108,8 @@ const inspectWaitingCars = async (page, readCar, look = async () => {}) => {
     if (car.battery) await page.fill("#battery", car.battery);
     await page.selectOption("#steering", "STEERING_LEFT");
     await page.evaluate(fillChecksAndValues, { values: GOOD_VALUES, number });
+    // A phone shows one step at a time. The report passes only if the earlier steps have kept what was typed.
+    while (await page.isVisible("#next-step")) await page.click("#next-step");
     await page.fill("#number", `JC-${String(await page.inputValue("#vin")).slice(-6)}`);
     await page.fill("#inspector", "JY-01");
     if (number === 1) await look("yard-form");

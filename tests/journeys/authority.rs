@@ -40,3 +40,23 @@ fn pluck(list: &Value, field: &str) -> Vec<Value> {
         .map(|item| item[field].clone())
         .collect()
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn clocked_car_is_under_review_and_its_page_begins_with_the_problem() {
+    let platform = Platform::with_car(sample_car("30")).await;
+    let path = format!("/console/cars/{}", platform.case_id);
+
+    let desk = platform.open_page(AUTHORITY, "/console/desk").await;
+    let page = platform.open_page(AUTHORITY, &path).await;
+
+    assert!(desk.contains(&platform.case_id));
+    let (top, _) = page.split_once("class=\"stepper").unwrap();
+    for part in ["its odometer went back", "121,300", "value=\"refused\""] {
+        assert!(top.contains(part), "{part}");
+    }
+    assert_eq!(
+        page.matches("data-rule=\"CHECK-ODOMETER-WENT-BACK").count(),
+        1
+    );
+    platform.stop().await;
+}

@@ -1,5 +1,5 @@
 //! Walks the console in Chinese as every role. Each link that a role is shown must open, and no page may show JSON, a code of the
-//! program, or English. Each form is sent with wrong values, and must come back with them.
+//! program, or English. The pages of the two main roles are also read in English and Russian, for field names and codes. Each form is sent with wrong values, and must come back with them.
 
 pub(crate) mod forms;
 pub(crate) mod page;
@@ -117,6 +117,15 @@ impl Walk {
         let mut session = platform.sign_in(user).await;
         session.language = "zh";
 
+        let mut other_languages = Vec::new();
+        if MAIN_ROLES.contains(&user) {
+            for language in ["en", "ru"] {
+                let mut session = platform.sign_in(user).await;
+                session.language = language;
+                other_languages.push(session);
+            }
+        }
+
         let mut pending = VecDeque::from([("/console".to_owned(), String::new())]);
         let mut opened: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         while let Some((address, referrer)) = pending.pop_front() {
@@ -150,7 +159,14 @@ impl Walk {
                     .iter()
                     .any(|page| address.starts_with(page))
                 {
-                    page::find_raw_texts(&html).into_iter().for_each(note_fault);
+                    let mut texts = page::find_raw_texts(&html);
+                    texts.extend(page::find_program_texts(&html));
+                    for session in &other_languages {
+                        platform.refill_quotas();
+                        let html = session.get(&address).await.text().await.unwrap();
+                        texts.extend(page::find_program_texts(&html));
+                    }
+                    texts.into_iter().for_each(note_fault);
                 }
                 self.send_wrong_values(&session, &html, &address).await;
                 pending.extend(

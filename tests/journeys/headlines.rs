@@ -438,11 +438,11 @@ async fn certificate_that_is_revoked_after_the_export_says_so_on_paper_and_to_th
         );
     }
     let (_, terminal) = platform
-        .verify_in_terminal(text(&certificate["qrText"]), &["--side", "import"])
+        .verify_in_terminal(text(&certificate["qrText"]), &["--side", "import", "--why"])
         .await;
     assert!(terminal.contains("Status Failed: revoked"), "{terminal}");
     let (_, chinese) = platform
-        .verify_in_terminal(text(&certificate["qrText"]), &["--lang", "zh"])
+        .verify_in_terminal(text(&certificate["qrText"]), &["--lang", "zh", "--why"])
         .await;
     assert!(chinese.contains("信任包第"), "{chinese}");
     platform.stop().await;

@@ -53,6 +53,7 @@ mod issued;
 mod many_cars;
 mod new_rules;
 mod outage;
+mod pages;
 mod papers;
 mod partial_updates;
 mod precedence;

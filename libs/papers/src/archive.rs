@@ -75,7 +75,7 @@ fn write_note(name: &str, heading: &Text, drafts: &[&Draft]) -> Option<ArchivedF
 fn describe_draft(draft: &Draft) -> Option<String> {
     let missing = draft.missing.iter().map(|value| {
         let label = bilingual(&value.definition.label);
-        format!("{label} ({}): {}", value.name, value.vins.join(", "))
+        format!("{label}: {}", value.vins.join(", "))
     });
     let remarks: Vec<String> = draft
         .obstacles
@@ -87,7 +87,7 @@ fn describe_draft(draft: &Draft) -> Option<String> {
 
     (!remarks.is_empty()).then(|| {
         let title = bilingual(draft.title());
-        format!("{}: {title}\n- {}", draft.kind, remarks.join("\n- "))
+        format!("{title}\n- {}", remarks.join("\n- "))
     })
 }
 

@@ -95,29 +95,6 @@ impl FactBrackets {
     }
 }
 
-/// A Chinese reason without the code of a document, which it names in brackets for programs: `（filing-approval）`.
-pub fn remove_document_codes(reason: &str) -> String {
-    let is_code = |word: &str| {
-        word.contains('-')
-            && word
-                .bytes()
-                .all(|byte| byte.is_ascii_lowercase() || byte == b'-')
-    };
-
-    reason
-        .split_inclusive('）')
-        .map(|part| {
-            match part
-                .strip_suffix('）')
-                .and_then(|part| part.rsplit_once('（'))
-            {
-                Some((before, word)) if is_code(word) => before,
-                _ => part,
-            }
-        })
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -140,13 +117,5 @@ mod tests {
             ]
         );
         assert_eq!(ChangedFact::from_facts(&facts), Some(changed));
-    }
-
-    #[test]
-    fn reason_loses_only_the_codes_in_its_brackets() {
-        assert_eq!(
-            remove_document_codes("读数（2026-03-02）偏低：请说明（odometer-explanation）。"),
-            "读数（2026-03-02）偏低：请说明。"
-        );
     }
 }

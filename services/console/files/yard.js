@@ -119,8 +119,43 @@ const randomUuid = () => {
   return digits.replace(/^(.{8})(.{4})(.{3})(.{3})/, "$1-$2-4$3-8$4-");
 };
 
+/**
+ * Marks one step of the form as the current one. A narrow screen shows only that step. The others stay in the form, so nothing
+ * typed is lost.
+ * @param {HTMLFormElement} form
+ */
+const divideIntoSteps = (form) => {
+  const steps = [...form.querySelectorAll(".step")];
+  const next = form.querySelector("#next-step");
+
+  /** @param {Element | null | undefined} element a step, or anything in it */
+  const showStepOf = (element) => {
+    const current = steps.findIndex((step) => step.contains(element ?? null));
+    if (current < 0) return;
+    steps.forEach((step, index) => step.classList.toggle("current", index === current));
+    form.querySelectorAll(".stepper li").forEach((item, index) => item.classList.toggle("todo", index === current));
+    next?.toggleAttribute("hidden", current === steps.length - 1);
+  };
+
+  form.dataset.stepped = "";
+  showStepOf(steps[0]);
+  showStepOf(document.getElementById(location.hash.slice(1)));
+  next?.addEventListener("click", () => {
+    showStepOf(steps[steps.findIndex((step) => step.classList.contains("current")) + 1]);
+    form.scrollIntoView();
+  });
+  // The stepper, and the list of what is missing, lead to other steps.
+  document.addEventListener("click", ({ target }) => {
+    const link = target instanceof Element ? target.closest("a[href^='#']") : null;
+    if (link) showStepOf(document.getElementById(link.getAttribute("href")?.slice(1) ?? ""));
+  });
+  // The browser can point only to a field that it shows.
+  form.addEventListener("invalid", () => showStepOf(form.querySelector(":is(input, select):invalid")), true);
+};
+
 /** The page with the form of one car. @param {HTMLFormElement} form */
 const inspect = async (form) => {
+  divideIntoSteps(form);
   const blank = form.dataset.blank !== undefined;
   const id = here.searchParams.get("draft") ?? (blank ? randomUuid() : (form.getAttribute("action")?.split("/").pop() ?? ""));
   here.searchParams.set("draft", id);

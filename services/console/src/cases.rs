@@ -34,8 +34,8 @@ pub(crate) trait CaseExt {
     /// Next deadline: to deregister, or else the end of the certificate, or else the last day to ship. An ended case has none.
     fn deadline(&self) -> Option<ApiDate>;
 
-    /// True if the exporter has supplied everything and an officer must decide. A permission that was withdrawn because evidence
-    /// changed waits for the exporter, who must submit the case again.
+    /// True if the car is held on a suspicion, or if the exporter has supplied everything and an officer must decide. A permission
+    /// that was withdrawn because evidence changed waits for the exporter, who must submit the case again.
     fn waits_for_officer(&self) -> bool;
 
     /// The current documents, without replaced ones.
@@ -122,14 +122,15 @@ impl CaseExt for Case {
                     .any(|fact| fact.rule_ids.contains(&reason.rule_id))
         });
 
-        // Nothing is missing that the exporter could supply, and the car is still not ready.
+        let lacks_document = decision
+            .missing_documents
+            .iter()
+            .any(|document| document.blocks);
+        let is_suspected = decision.reasons.iter().any(Reason::is_suspicion);
+
         self.allows("DecideCase")
             && decision.outcome() != Outcome::Ready
-            && !lacks_blocking_fact
-            && !decision
-                .missing_documents
-                .iter()
-                .any(|document| document.blocks)
+            && (is_suspected || !lacks_blocking_fact && !lacks_document)
     }
 
     fn current_documents(&self) -> impl Iterator<Item = &Document> {
@@ -169,6 +170,9 @@ impl DecisionExt for Decision {
 
 /// Helpers with which the templates display a [`Reason`].
 pub(crate) trait ReasonExt {
+    /// True if the reason holds a car because something about it is in doubt, and not merely missing.
+    fn is_suspicion(&self) -> bool;
+
     /// The rule's text, in English if there is no translation.
     fn localized_text(&self, locale: &Locale) -> &str;
 
@@ -177,6 +181,30 @@ pub(crate) trait ReasonExt {
 }
 
 impl ReasonExt for Reason {
+    fn is_suspicion(&self) -> bool {
+        const PREFIXES: [&str; 5] = [
+            "CHECK-",
+            "HOLD-",
+            "CORRECTION-",
+            "MAINTENANCE-",
+            "DOC-ISSUER-",
+        ];
+
+        /// A clerk who attached the wrong file mends these before an officer looks.
+        const WRONG_FILES: [&str; 4] = [
+            "CHECK-BLANK-FILE",
+            "CHECK-ONE-FILE-FOR-MANY",
+            "HOLD-SHARED-FILE-IN-TENANT",
+            "HOLD-SHARED-NUMBER-IN-TENANT",
+        ];
+
+        let id = self.rule_id.as_str();
+        let is_doubt = PREFIXES.iter().any(|prefix| id.starts_with(prefix))
+            || id.starts_with("REGISTRY-") && id != "REGISTRY-NO-VEHICLE";
+        let is_for_exporter = WRONG_FILES.contains(&id) || id.ends_with("-DIFFERS");
+        is_doubt && !is_for_exporter && self.weight() == Weight::Asks
+    }
+
     fn localized_text(&self, locale: &Locale) -> &str {
         locale.select_translation(&self.text_en, &self.text_zh, &self.text_ru)
     }

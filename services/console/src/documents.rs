@@ -70,6 +70,13 @@ impl DocumentNames {
     /// The name of a document in the user's language: from the market's rules, or the common names, or the console's own texts.
     /// An unknown document is shown by its code.
     pub(crate) fn name_of(&self, code: &str) -> String {
+        self.find_name(code).unwrap_or_else(|| {
+            let words = code.replace('-', " ");
+            text!(self.language, "console-document-unnamed", code = words)
+        })
+    }
+
+    pub(crate) fn find_name(&self, code: &str) -> Option<String> {
         // Rule packs know these under more general names.
         let general_code = match code {
             "contract-translation" => "translation",
@@ -85,14 +92,10 @@ impl DocumentNames {
                 .map(|message| message.text(self.language).to_owned())
         };
 
-        let name = known_name
+        known_name
             .cloned()
             .or_else(common_name)
-            .or_else(console_name);
-        name.unwrap_or_else(|| {
-            let words = code.replace('-', " ");
-            text!(self.language, "console-document-unnamed", code = words)
-        })
+            .or_else(console_name)
     }
 
     /// Who supplies a missing document.

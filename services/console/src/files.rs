@@ -41,7 +41,6 @@ macro_rules! embed {
 
 // The files that pages link to.
 pub(crate) const STYLE: StaticFile = embed!("style.css", STYLE_SHEET);
-pub(crate) const SHIPPING_STYLE: StaticFile = embed!("shipping.css", STYLE_SHEET);
 pub(crate) const CONSOLE_SCRIPT: StaticFile = embed!("console.js", SCRIPT);
 pub(crate) const CAMERA_SCRIPT: StaticFile = embed!("camera.js", SCRIPT);
 pub(crate) const CHECK_SCRIPT: StaticFile = embed!("check.js", SCRIPT);
@@ -54,7 +53,6 @@ pub(crate) const ICON: StaticFile = embed!("icon.svg", "image/svg+xml");
 /// All files, with those that only scripts load.
 const FILES: &[StaticFile] = &[
     STYLE,
-    SHIPPING_STYLE,
     CONSOLE_SCRIPT,
     embed!("answer.js", SCRIPT),
     CAMERA_SCRIPT,

@@ -7,6 +7,7 @@ mod choices;
 mod countries;
 mod findings;
 mod labels;
+mod plain_text;
 mod refusals;
 mod sources;
 
@@ -104,6 +105,19 @@ impl Locale {
             || "?".to_owned(),
             |amount| join_digit_groups(&tongguan_answer::format_amount(amount, self.language)),
         )
+    }
+
+    /// Formats a sum of money as people quote it, such as "2.04 million RUB".
+    pub(crate) fn format_figure(&self, amount: &Amount) -> String {
+        join_digit_groups(&tongguan_answer::format_figure(amount, self.language))
+    }
+
+    /// Formats a whole number with the language's separator of thousands.
+    pub(crate) fn format_count(&self, count: u32) -> String {
+        join_digit_groups(&tongguan_answer::format_number(
+            &count.to_string(),
+            self.language,
+        ))
     }
 
     /// Puts labels in place of the field names in the value of an option, such as `category=M1` and `已开=odometer`.

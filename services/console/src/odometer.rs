@@ -21,9 +21,6 @@ const KM_PER_MILE: f64 = 1.609_344;
 pub(crate) trait JudgedReadingExt {
     fn to_km(&self) -> Option<u32>;
 
-    /// The reading in kilometres, formatted for the page.
-    fn format_km(&self) -> String;
-
     fn reading_day(&self) -> Option<ApiDate>;
 
     /// True if the reading contradicts the others or is invalid.
@@ -44,10 +41,6 @@ impl JudgedReadingExt for JudgedReading {
         })
     }
 
-    fn format_km(&self) -> String {
-        self.to_km().map_or_else(|| "–".to_owned(), group_thousands)
-    }
-
     fn reading_day(&self) -> Option<ApiDate> {
         self.reading.as_ref()?.date.map(ApiDate::from)
     }
@@ -66,23 +59,12 @@ impl JudgedReadingExt for JudgedReading {
     }
 }
 
-/// Formats kilometres with a space between thousands: `121 300`.
-pub(crate) fn group_thousands(km: u32) -> String {
-    let digits = km.to_string();
-    let mut text = String::new();
-    for (index, digit) in digits.chars().enumerate() {
-        if index > 0 && (digits.len() - index).is_multiple_of(3) {
-            text.push('\u{a0}');
-        }
-        text.push(digit);
-    }
-    text
-}
-
 /// A reading in the chart.
+#[derive(Clone, Copy)]
 pub(crate) struct Point {
     pub(crate) x: u32,
     pub(crate) y: u32,
+    pub(crate) km: u32,
     pub(crate) suspicious: bool,
     pub(crate) day: ApiDate,
 }
@@ -90,13 +72,15 @@ pub(crate) struct Point {
 /// A horizontal line of the chart with its kilometres.
 pub(crate) struct GridLine {
     pub(crate) y: u32,
-    pub(crate) km: String,
+    pub(crate) km: u32,
 }
 
 pub(crate) struct Chart {
     pub(crate) points: Vec<Point>,
-    /// The consistent readings, as coordinates of a line.
+    /// All readings in the order of their days, as coordinates of a line.
     pub(crate) line: String,
+    /// Each suspicious place where the line falls, with the readings before and after it.
+    pub(crate) drops: Vec<(Point, Point)>,
     pub(crate) levels: Vec<GridLine>,
     /// Level of the minimum true mileage.
     pub(crate) least: Option<GridLine>,
@@ -106,9 +90,6 @@ pub(crate) struct Chart {
 pub(crate) trait OdometerAnalysisExt {
     /// Style class for the colour of the verdict.
     fn css_class(&self) -> &'static str;
-
-    /// Minimum true mileage and missing mileage, formatted.
-    fn format_figures(&self) -> [Option<String>; 2];
 
     /// The chart; `None` if there are readings of fewer than two days.
     fn draw_chart(&self) -> Option<Chart>;
@@ -121,10 +102,6 @@ impl OdometerAnalysisExt for OdometerAnalysis {
             Verdict::LikelyRollback => "no",
             _ => "need",
         }
-    }
-
-    fn format_figures(&self) -> [Option<String>; 2] {
-        [self.minimum_true_km, self.missing_km].map(|km| km.map(group_thousands))
     }
 
     fn draw_chart(&self) -> Option<Chart> {
@@ -154,15 +131,23 @@ impl OdometerAnalysisExt for OdometerAnalysis {
             .map(|(judged, day, number, km)| Point {
                 x: (LEFT_MARGIN + width * f64::from(number - first_day) / f64::from(days)) as u32,
                 y: y(*km),
+                km: *km,
                 suspicious: judged.is_suspicious(),
                 day: *day,
             })
             .collect();
         points.sort_by_key(|point| point.x);
 
-        let consistent = points.iter().filter(|point| !point.suspicious);
-        let line: Vec<String> = consistent
+        let line: Vec<String> = points
+            .iter()
             .map(|point| format!("{},{}", point.x, point.y))
+            .collect();
+        let drops = points
+            .windows(2)
+            .map(|pair| (pair[0], pair[1]))
+            .filter(|(before, after)| {
+                after.km < before.km && (before.suspicious || after.suspicious)
+            })
             .collect();
 
         // The distance between grid lines: the smallest round number that gives at most five steps.
@@ -172,14 +157,12 @@ impl OdometerAnalysisExt for OdometerAnalysis {
         .into_iter()
         .find(|step| max_km / step <= 5)
         .unwrap_or(1_000_000);
-        let level = |km: u32| GridLine {
-            y: y(km),
-            km: group_thousands(km),
-        };
+        let level = |km: u32| GridLine { y: y(km), km };
 
         Some(Chart {
             points,
             line: line.join(" "),
+            drops,
             levels: (0..=max_km / step)
                 .map(|count| level(count * step))
                 .collect(),
@@ -195,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn contradictory_odometer_reading_is_left_out_of_the_chart_line() {
+    fn chart_draws_the_drop_after_a_higher_reading() {
         let reading = |year: i32, value: u32, unit: &str, standing: &str| {
             json!({
                 "reading": { "odometer": { "value": value, "unit": unit }, "date": { "year": year, "month": 3, "day": 1 } },
@@ -214,22 +197,16 @@ mod tests {
         let doubts: Vec<bool> = chart.points.iter().map(|point| point.suspicious).collect();
         assert_eq!(doubts, [false, true, false]);
         assert_eq!(analysis.readings[1].to_km(), Some(16_093));
-        assert_eq!(chart.line.split(' ').count(), 2);
+        assert_eq!(chart.line.split(' ').count(), 3);
+        let drops: Vec<_> = chart
+            .drops
+            .iter()
+            .map(|(before, after)| (before.km, after.km))
+            .collect();
+        assert_eq!(drops, [(100_000, 50_000)]);
         let least = chart.least.unwrap();
-        assert_eq!(
-            (least.y, least.km.as_str()),
-            (chart.points[1].y, "100\u{a0}000")
-        );
+        assert_eq!((least.y, least.km), (chart.points[1].y, 100_000));
         assert!(chart.levels.len() > 2);
         assert!(OdometerAnalysis::default().draw_chart().is_none());
-    }
-
-    #[test]
-    fn kilometres_are_formatted_with_thousands_separators() {
-        assert_eq!(group_thousands(121_300), "121\u{a0}300");
-        assert_eq!(
-            (group_thousands(7).as_str(), group_thousands(1_000).as_str()),
-            ("7", "1\u{a0}000")
-        );
     }
 }

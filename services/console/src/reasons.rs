@@ -11,7 +11,7 @@ use tongguan_api::destinations::v1::{Effect, Rule};
 use tongguan_certificate::Digest;
 use tongguan_language::{Arguments, Language};
 use tongguan_vocabulary::stored_text::{
-    ChangedFact, read_value_of, remove_document_codes, split_named_value,
+    ChangedFact, FactBrackets, read_value_of, split_named_value,
 };
 
 use crate::cases::ReasonExt as _;
@@ -39,12 +39,20 @@ pub(crate) struct ReasonCard {
     pub(crate) result: &'static str,
     pub(crate) class: &'static str,
     pub(crate) text: String,
+    /// The facts of the car that the rule read, in words.
+    pub(crate) facts: String,
     /// The service's English sentence, if it says more than `text`.
     pub(crate) original: String,
     pub(crate) rule_id: String,
     pub(crate) instrument: String,
     pub(crate) source_link: Option<String>,
     pub(crate) source_kind: Option<String>,
+}
+
+impl ReasonCard {
+    pub(crate) fn says_same_as(&self, other: &Self) -> bool {
+        self.text == other.text && self.original == other.original
+    }
 }
 
 /// The reasons of a decision, by their effect.
@@ -130,6 +138,9 @@ pub(crate) fn summarize_decision(decision: &Decision, locale: &Locale) -> String
         .iter()
         .filter(|document| document.blocks)
         .count();
+    if let Some(suspicion) = decision.reasons.iter().find(|reason| reason.is_suspicion()) {
+        return describe_reason(suspicion, locale);
+    }
     if facts + documents == 0 {
         return describe_first(Weight::Asks).unwrap_or_default();
     }
@@ -143,15 +154,15 @@ pub(crate) fn summarize_decision(decision: &Decision, locale: &Locale) -> String
 
 /// One reason as a sentence, without its source.
 pub(crate) fn describe_reason(reason: &Reason, locale: &Locale) -> String {
-    let text = reason.localized_text(locale);
-    if let Some(sentence) = name_changed_value(reason, text, locale.language) {
-        return sentence;
-    }
-    if locale.is_english() {
-        return text.to_owned();
-    }
-    find_own_sentence(&reason.rule_id, locale.language)
-        .unwrap_or_else(|| translate_by_id(reason, text, locale.language))
+    let names = DocumentNames::common(locale.language);
+    build_reason_card(
+        reason,
+        &Decision::default(),
+        locale,
+        &names,
+        &RuleIndex::default(),
+    )
+    .text
 }
 
 fn find_own_sentence(id: &str, language: Language) -> Option<String> {
@@ -218,14 +229,16 @@ pub(crate) fn build_reason_card(
         _ => (text!(language, "console-result-unknown"), "away"),
     };
 
-    let has_own_words = is_rule || language == Language::English;
-    let (mut text, mut original) = if has_own_words {
+    let (mut text, mut original) = if is_rule {
         (reason.localized_text(locale).to_owned(), String::new())
     } else {
-        (
-            translate_service_reason(reason, locale, names),
-            reason.text_en.clone(),
-        )
+        let text = translate_service_reason(reason, locale, names);
+        let original = if text == reason.text_en {
+            ""
+        } else {
+            &reason.text_en
+        };
+        (text, original.to_owned())
     };
 
     let is_untranslated = !locale.is_english() && text == reason.text_en;
@@ -234,20 +247,35 @@ pub(crate) fn build_reason_card(
         original.clone_from(&reason.text_en);
     }
 
-    if !is_rule {
-        text = remove_document_codes(&text);
-    }
+    let (sentence, facts) = split_off_facts(&text);
+    let sentence = capitalise(&locale.to_plain_text(sentence));
 
     ReasonCard {
         result,
         class,
-        text: name_changed_value(reason, &text, language).unwrap_or(text),
+        text: name_changed_value(reason, &sentence, language).unwrap_or(sentence),
+        facts: locale.to_plain_text(facts),
         original,
         rule_id: reason.rule_id.clone(),
         instrument: reason.instrument.clone(),
         source_link: reason.source_link().map(str::to_owned),
         source_kind: locale.describe_source_kind(rules.source_kind_of(reason)),
     }
+}
+
+/// Splits the text of a reason into its sentence, and the facts that follow it in brackets.
+fn split_off_facts(text: &str) -> (&str, &str) {
+    let sentence = FactBrackets::CHINESE.remove_facts(FactBrackets::ENGLISH.remove_facts(text));
+    let facts = text[sentence.len()..]
+        .trim()
+        .trim_matches(['[', ']', '【', '】']);
+    (sentence, facts)
+}
+
+fn capitalise(sentence: &str) -> String {
+    let mut characters = sentence.chars();
+    let first = characters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(characters).collect()
 }
 
 /// For a value that was changed after a submission, puts its name and both values before the text.
@@ -276,7 +304,7 @@ fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option
 }
 
 /// Translates a reason that comes from the service's own checks instead of a rule. Prefers the console's texts, because the
-/// service's Chinese one is often general, and it has no Russian one.
+/// service's English one may name fields, its Chinese one is often general, and it has no Russian one.
 fn translate_service_reason(reason: &Reason, locale: &Locale, names: &DocumentNames) -> String {
     let language = locale.language;
     if let Some(sentence) = find_own_sentence(&reason.rule_id, language) {
@@ -285,6 +313,10 @@ fn translate_service_reason(reason: &Reason, locale: &Locale, names: &DocumentNa
 
     if let Some(sentence) = describe_document_reason(reason, locale, names) {
         return sentence;
+    }
+
+    if locale.is_english() {
+        return name_documents(reason, &reason.text_en, language);
     }
 
     let fallback = match locale.select_translation("", &reason.text_zh, &reason.text_ru) {

@@ -21,25 +21,62 @@ pub(crate) fn list_links(html: &str, own_path: &str) -> Vec<String> {
 
 /// The texts of a Chinese page that are JSON, a code of the program, or English.
 pub(super) fn find_raw_texts(html: &str) -> Vec<String> {
-    html.split('<')
-        .filter_map(|element| element.split_once('>'))
-        // A page may quote an English original if it marks it as one, and cite a legal source by its title.
-        .filter(|(tag, _)| {
-            !tag.starts_with("script") && *tag != "cite" && !tag.contains("lang=\"en\"")
-        })
-        .map(|(_, text)| unescape(text.trim()))
+    list_own_texts(html)
         .filter(|text| text.contains("{\"") || has_code(text) || has_english_phrase(text))
         .collect()
 }
 
-fn has_code(text: &str) -> bool {
+/// The texts outside "Why?" that have a field name, a code or a bracketed fact. The page may have any language.
+pub(super) fn find_program_texts(html: &str) -> Vec<String> {
+    let mut parts = html.split("<details class=\"why\"");
+    let first = parts.next();
+    let after_why = parts.filter_map(|part| Some(part.split_once("</details>")?.1));
+
+    first
+        .into_iter()
+        .chain(after_why)
+        .flat_map(list_own_texts)
+        .filter(|text| has_field_name(text) || has_rule_id(text) || has_bracketed_fact(text))
+        .collect()
+}
+
+/// A page may quote an English original if it marks it as one, and cite a legal source by its title.
+fn list_own_texts(html: &str) -> impl Iterator<Item = String> {
+    html.split('<')
+        .filter_map(|element| element.split_once('>'))
+        .filter(|(tag, _)| {
+            !tag.starts_with("script") && *tag != "cite" && !tag.contains("lang=\"en\"")
+        })
+        .map(|(_, text)| unescape(text.trim()))
+}
+
+fn list_words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|character: char| !character.is_ascii_alphanumeric() && !"_-".contains(character))
-        .any(|word| {
-            let is_identifier = word.trim_matches('_').contains('_');
-            let is_id = word.matches('-').count() >= 2
+}
+
+fn has_field_name(text: &str) -> bool {
+    list_words(text).any(|word| word.trim_matches('_').contains('_'))
+}
+
+/// Such as KZ-VEHICLE-AGE. The number of a contract or a report has no three parts without digits.
+fn has_rule_id(text: &str) -> bool {
+    let is_capitals =
+        |part: &&str| part.len() > 1 && part.bytes().all(|byte| byte.is_ascii_uppercase());
+    list_words(text).any(|word| word.split('-').take_while(is_capitals).count() >= 3)
+}
+
+fn has_bracketed_fact(text: &str) -> bool {
+    text.split(['[', '【'])
+        .skip(1)
+        .any(|rest| rest.contains([':', '：']))
+}
+
+fn has_code(text: &str) -> bool {
+    has_field_name(text)
+        || list_words(text).any(|word| {
+            word.matches('-').count() >= 2
                 && word.contains(char::is_lowercase)
-                && !word.contains(char::is_uppercase);
-            is_identifier || is_id
+                && !word.contains(char::is_uppercase)
         })
 }
 
@@ -68,6 +105,21 @@ fn json_codes_and_english_are_found_but_not_vins_or_marked_originals() {
             "状态 CASE_STATE_READY",
             "console-no-cases",
             "It was refused."
+        ]
+    );
+}
+
+#[test]
+fn field_names_rule_ids_and_bracketed_facts_are_found_only_outside_why() {
+    let html = r#"<p>first_registered differs<p>Too old. [vehicle category: M1]<p>Contract HT-2026-01
+        <details class="why"><small>[age: 9]</small><code>KZ-VEHICLE-AGE</code></details><p>RU-FUEL-CLASS"#;
+
+    assert_eq!(
+        find_program_texts(html),
+        [
+            "first_registered differs",
+            "Too old. [vehicle category: M1]",
+            "RU-FUEL-CLASS"
         ]
     );
 }

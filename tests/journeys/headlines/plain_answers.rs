@@ -53,9 +53,26 @@ async fn read_answer(
         "What was found?",
         "What to do now",
     ];
-    for view in [answer, &extract_lines(&pdf).concat()] {
+    // The paper begins with what was found and decided.
+    let order_on_paper = [
+        "Decision",
+        "Kazakhstan",
+        order[0],
+        order[1],
+        order[2],
+        order[3],
+        order[4],
+        order[6],
+    ];
+    for (view, order) in [
+        (answer, &order[..]),
+        (&extract_lines(&pdf).concat(), &order_on_paper),
+    ] {
         assert!(
-            order.map(|part| view.find(part).unwrap()).is_sorted(),
+            order
+                .iter()
+                .map(|part| view.find(part).unwrap())
+                .is_sorted(),
             "{view}"
         );
         assert!(view.contains("Kazakhstan"));

@@ -423,8 +423,7 @@ fn zip_archive_lists_the_missing_values_of_incomplete_papers() {
 
     assert_eq!(read_from_zip(&archive, "annex.txt"), "annex");
     assert!(
-        read_from_zip(&archive, "missing.txt")
-            .contains(&format!("单价 / Unit price (car.price): {}", vin(0)))
+        read_from_zip(&archive, "missing.txt").contains(&format!("单价 / Unit price: {}", vin(0)))
     );
 }
 

@@ -31,6 +31,7 @@ shipping-confirm-codes-lead = The codes are proposed from powertrain, engine siz
 shipping-proposed-code = Proposed code
 shipping-other-code = Or another code
 shipping-no-proposal = There is no proposal for this car. Enter the code from your customs broker.
+shipping-choose-code = Choose the code that fits this car
 shipping-all-have-codes = Every car has its commodity code
 shipping-code-candidate = { $code } { $goods } ({ $confidence })
 shipping-confidence-high = high confidence

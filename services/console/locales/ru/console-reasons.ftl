@@ -17,7 +17,7 @@ console-result-violated = не выполнено
 console-result-unknown = ещё не проверено
 console-result-undetermined = решает человек
 console-result-open = нужно сделать
-console-rule-link = Почему? Правило и источник
+console-rule-link = Почему?
 console-rules-await-facts = Правил, которые будут проверены, когда появятся сведения: { $count }
 console-fact-none = ничего из этого
 console-car-tasks = Задачи по этой машине
@@ -155,7 +155,6 @@ console-service-reason = { $id ->
     [SANDBOX-FORCED] Этот результат задан особым VIN песочницы, а не правилом.
     [REGISTRY-VIN-MALFORMED] VIN записан в неверном формате.
     [REGISTRY-VIN-MODEL-YEAR-CODE] Десятый знак VIN не является кодом модельного года.
-    [REGISTRY-VIN-CHECK-DIGIT-WRONG] Девятый знак VIN не совпадает с вычисленным контрольным знаком.
     [REGISTRY-VIN-STAMPED-ANEW] VIN нанесён заново: сверьте оттиск с разрешением.
     [REGISTRY-VIN-DIFFERS-ELSEWHERE] У другой организации для этого VIN записаны иные данные.
     [REGISTRY-ODOMETER-WENT-BACK] Показание одометра ниже прежнего. Оно остаётся спорным, пока его не исправят или не объяснят.
@@ -229,3 +228,4 @@ console-inspection-hand-over = Экспортёру нужны отчёт с п�
 console-result-settled = Решено сотрудником
 console-file-unreadable = Файл не читается. Возможно, он пуст, повреждён, защищён паролем или слишком велик.
 console-hold-finding-false-data = сведения или документы этой машины ложны.
+console-reason-registry-vin-check-digit-wrong = Контрольный знак VIN не сходится: один из знаков неверен. Сверьте VIN со свидетельством о регистрации.

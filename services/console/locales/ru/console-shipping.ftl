@@ -31,6 +31,7 @@ shipping-confirm-codes-lead = Коды предложены по типу и о�
 shipping-proposed-code = Предложенный код
 shipping-other-code = Или другой код
 shipping-no-proposal = Для этой машины предложения нет. Укажите код от таможенного брокера.
+shipping-choose-code = Выберите код, подходящий этой машине
 shipping-all-have-codes = У всех машин есть код ТН ВЭД
 shipping-code-candidate = { $code } { $goods } ({ $confidence })
 shipping-confidence-high = надёжно

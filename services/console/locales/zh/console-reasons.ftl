@@ -17,7 +17,7 @@ console-result-violated = 不符合
 console-result-unknown = 尚未核验
 console-result-undetermined = 须人工判定
 console-result-open = 待处理
-console-rule-link = 为什么？规则依据
+console-rule-link = 为什么？
 console-rules-await-facts = 有 { $count } 条规则待信息补齐后核验
 console-fact-none = 均无
 console-car-tasks = 该车待办事项
@@ -92,7 +92,6 @@ console-service-reason = { $id ->
     [RULES-INCOMPLETE] 部分规则尚未给出结论。
     [REGISTRY-VIN-MALFORMED] 车架号格式不正确。
     [REGISTRY-VIN-MODEL-YEAR-CODE] 车架号第10位不是年份代码。
-    [REGISTRY-VIN-CHECK-DIGIT-WRONG] 车架号第9位与计算出的校验位不符。
     [REGISTRY-VIN-STAMPED-ANEW] 车架号曾重新打刻，请核对拓印膜与批准文件。
     [REGISTRY-VIN-DIFFERS-ELSEWHERE] 其他企业为该车架号录入了不同的车辆信息。
     [REGISTRY-ODOMETER-WENT-BACK] 有里程读数低于此前的读数，更正或说明之前列为存疑。
@@ -146,7 +145,7 @@ console-anomaly-kind-unspecified = 该报告有事项须核查。
 console-anomaly-kind-impossible-pace = 同一检测员在该时段内检测的车辆过多。
 console-anomaly-kind-all-pass = 该机构连续多份报告均无不合格项。
 console-anomaly-kind-cloned-values = 实测值与另一车辆的报告相同。
-console-anomaly-kind-odometer-went-back = 里程表读数低于此前的读数。
+console-anomaly-kind-odometer-went-back = 表显里程低于此前的读数。
 console-anomaly-kind-evidence-reused = 另一车辆的报告使用了相同的照片或文件。
 console-anomaly-kind-verdict-mismatch = 检测机构的结论与实测值不符。
 console-anomaly-kind-vehicle-mismatch = 受检车辆与登记信息不符。
@@ -166,3 +165,4 @@ console-inspection-hand-over = 请将盖章的检测报告和检测机构自我�
 console-result-settled = 已审核
 console-file-unreadable = 无法读取该文件。文件可能为空、已损坏、设有密码或过大。
 console-hold-finding-false-data = 该车信息不实或单证伪造。
+console-reason-registry-vin-check-digit-wrong = 车架号校验位不符，其中有一位字符有误。请与机动车登记证书核对。

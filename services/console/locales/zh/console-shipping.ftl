@@ -31,6 +31,7 @@ shipping-confirm-codes-lead = 编码根据动力类型、排量和座位数推�
 shipping-proposed-code = 推荐编码
 shipping-other-code = 或填写其他编码
 shipping-no-proposal = 该车没有推荐编码，请向报关行确认后填写。
+shipping-choose-code = 请选择与该车相符的编码
 shipping-all-have-codes = 所有车辆均已有商品编码
 shipping-code-candidate = { $code } { $goods }（{ $confidence }）
 shipping-confidence-high = 可信度高

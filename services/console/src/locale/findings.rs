@@ -11,7 +11,7 @@ use crate::texts::text;
 impl Locale {
     /// An odometer reading with its unit and its day.
     pub(crate) fn describe_reading(&self, odometer: &Odometer, day: Option<&Date>) -> String {
-        let value = odometer.value().to_string();
+        let value = self.format_count(odometer.value());
         let day = self.format_day(day);
         match odometer.unit() {
             Unit::Mile => text!(

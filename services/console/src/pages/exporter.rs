@@ -15,6 +15,7 @@ mod filing;
 pub(super) mod form_page;
 mod history;
 mod inspection;
+mod loose_ends;
 mod moves;
 mod next_numbers;
 mod next_steps;

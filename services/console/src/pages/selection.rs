@@ -2,11 +2,13 @@
 
 use axum::response::Response;
 use std::borrow::Borrow;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
+use std::ops::Range;
 use tongguan_api::clearance::v1::{Car, ListCarsRequest, Stage, Task};
 use tongguan_language::Language;
 
 use super::exporter::selection::CarExt as _;
+use super::exporter::steps::step_to_show;
 use crate::address::{self, Url, safe_redirect_target};
 use crate::api::{ApiError, refusal_error};
 use crate::api_date::ApiDate;
@@ -31,9 +33,14 @@ pub(crate) struct Portion {
 }
 
 impl Portion {
-    /// Describes the [`MAX_CARS`] cars from the index `from`; `None` if these are all.
-    pub(super) fn new(page: Url, from: usize, total: usize, language: Language) -> Option<Self> {
-        let end = from.saturating_add(MAX_CARS).min(total);
+    /// Describes the cars with the indices `shown`; `None` if these are all.
+    pub(super) fn new(
+        page: Url,
+        shown: Range<usize>,
+        total: usize,
+        language: Language,
+    ) -> Option<Self> {
+        let (from, end) = (shown.start, shown.end.min(total));
         (total > MAX_CARS && from < end).then(|| Self {
             sentence: text!(
                 language,
@@ -115,7 +122,7 @@ pub(super) async fn find_ready_cars(
         }
         ready.extend(cars.into_iter().filter(is_ready));
     }
-    ready.sort_by_cached_key(|car| (rank_deadline(car.next_step.as_ref()), car.case_id.clone()));
+    sort_by_deadline(&mut ready);
 
     // Cars that have taken the step meanwhile shorten the list.
     let from = request
@@ -124,15 +131,17 @@ pub(super) async fn find_ready_cars(
         .ok()
         .filter(|from| *from < ready.len())
         .unwrap_or(0);
+    let parts = split_into_parts(&ready.iter().skip(from).collect::<Vec<_>>());
+    let count = parts.first().map_or(0, Range::len).min(MAX_CARS);
     if let Some(portion) = Portion::new(
         safe_redirect_target(&request.path),
-        from,
+        from..from + count,
         ready.len(),
         request.language,
     ) {
         context.portion.get_or_init(|| portion);
     }
-    Ok(ready.into_iter().skip(from).take(MAX_CARS).collect())
+    Ok(ready.into_iter().skip(from).take(count).collect())
 }
 
 /// True if the rules could not be tried on a car, because a service is down.
@@ -142,6 +151,28 @@ pub(super) fn is_next_step_unknown(car: &Car) -> bool {
 
 pub(super) fn url_with_cars(page: Url, cars: &[impl Borrow<Car>]) -> Url {
     page.with_cars(cars.iter().map(|car| &car.borrow().case_id))
+}
+
+/// Puts the earliest deadline first, and the cars of one licence side by side.
+pub(super) fn sort_by_deadline(cars: &mut [impl Borrow<Car>]) {
+    let mut earliest_of_batch: HashMap<String, i32> = HashMap::new();
+    for car in cars
+        .iter()
+        .map(Borrow::borrow)
+        .filter(|car: &&Car| !car.batch_id.is_empty())
+    {
+        let earliest = earliest_of_batch
+            .entry(car.batch_id.clone())
+            .or_insert(i32::MAX);
+        *earliest = rank_deadline(step_to_show(car)).min(*earliest);
+    }
+
+    cars.sort_by_cached_key(|car| {
+        let car: &Car = car.borrow();
+        let own = rank_deadline(step_to_show(car));
+        let of_batch = earliest_of_batch.get(&car.batch_id).copied().unwrap_or(own);
+        (of_batch, car.batch_id.clone(), own, car.case_id.clone())
+    });
 }
 
 /// A key that sorts the earliest deadline first, and tasks without one last.
@@ -171,4 +202,62 @@ pub(super) async fn open_step(_: address::OpenStep, context: PageContext) -> Pag
     Ok(redirect_to(
         safe_redirect_target(context.request.field("step")).with_cars(selected_ids(&context)?),
     ))
+}
+
+/// The cars of one licence stay together. Otherwise those of the second part would count as left behind after the first has left.
+pub(super) fn split_into_parts(cars: &[&Car]) -> Vec<Range<usize>> {
+    let mut parts: Vec<Range<usize>> = Vec::new();
+    let mut start = 0;
+
+    for batch in
+        cars.chunk_by(|left, right| !left.batch_id.is_empty() && left.batch_id == right.batch_id)
+    {
+        let end = start + batch.len();
+        match parts.last_mut() {
+            Some(part) if end - part.start <= MAX_CARS => part.end = end,
+            _ => parts.push(start..end),
+        }
+        start = end;
+    }
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cars_of_one_licence_stay_side_by_side_if_their_deadlines_differ() {
+        let mut cars = [("a", 20), ("b", 10), ("a", 5), ("", 7)].map(|(batch, day)| Car {
+            batch_id: batch.to_owned(),
+            next_step: Some(Task {
+                due: Some(tongguan_api::google::r#type::Date {
+                    year: 2026,
+                    month: 3,
+                    day,
+                }),
+                ..Task::default()
+            }),
+            ..Car::default()
+        });
+
+        sort_by_deadline(&mut cars);
+
+        assert_eq!(cars.map(|car| car.batch_id), ["a", "a", "", "b"]);
+    }
+
+    #[test]
+    fn cars_of_one_licence_are_not_split_between_two_steps() {
+        let cars: Vec<Car> = (0..205)
+            .map(|index| Car {
+                batch_id: (index / 19).to_string(),
+                ..Car::default()
+            })
+            .collect();
+
+        assert_eq!(
+            split_into_parts(&cars.iter().collect::<Vec<_>>()),
+            [0..190, 190..205]
+        );
+    }
 }

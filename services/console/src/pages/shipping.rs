@@ -31,6 +31,7 @@ pub(super) use certificates::name_certificate_file;
 pub(crate) use desk::is_review_waiting;
 pub(super) use exits::read_declaration_number;
 pub(super) use issued_papers::url_to_revise;
+pub(super) use licence_recorder::reports_own_steps;
 pub(super) use paper_values::build_control as build_paper_control;
 pub(super) use papers::MAX_CARS_ON_PAPER;
 pub(super) use selection::{

@@ -102,7 +102,7 @@ pub(super) async fn start_session(
     response
 }
 
-/// An officer who asked for no particular page begins at the desk.
+/// A licence officer who asked for no particular page begins at the desk, and a customs officer at the border.
 async fn choose_first_page(
     console: &ConsoleState,
     request: &BrowserRequest,
@@ -111,10 +111,17 @@ async fn choose_first_page(
 ) -> Url {
     if ["/", address::Home::ROUTE].contains(&requested.to_string().as_str())
         && let Ok(user) = console.api.client_for(request, token).get_caller().await
-        && is_licensing_officer(&user)
         && !is_exporter_or_agent(&user)
     {
-        return address::Desk.into();
+        if is_licensing_officer(&user) {
+            return address::Desk.into();
+        }
+        if user.is_granted("clearance.customs") {
+            return address::Border.into();
+        }
+        if user.roles == ["integrator"] {
+            return address::Integrator.into();
+        }
     }
     requested
 }

@@ -92,6 +92,9 @@ pub(super) struct VerifyArgs {
     /// Language of the sentences: en, zh or ru. Codes, JSON and the causes of errors stay English.
     #[arg(long, value_name = "LANGUAGE")]
     lang: Option<Language>,
+    /// Also print each single check, and the age of the trust bundle.
+    #[arg(long)]
+    why: bool,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
@@ -337,7 +340,7 @@ impl VerifyArgs {
         if self.json {
             output::print_json(&verification);
         } else {
-            print::print_verification(&verification, self.bundle.is_none(), language);
+            print::print_verification(&verification, self.bundle.is_none(), self.why, language);
         }
 
         if verification.photograph_matches == Some(false) {

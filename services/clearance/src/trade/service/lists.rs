@@ -25,6 +25,7 @@ pub(crate) struct CarQuery {
     pub(crate) only_suspended: bool,
     pub(crate) only_differing: bool,
     pub(crate) with_expired: bool,
+    pub(crate) only_latest: bool,
     pub(crate) options: ViewOptions,
     pub(crate) page: PageRequest,
 }
@@ -53,6 +54,7 @@ impl Trade {
     ) -> Result<CarPage, Error> {
         let scope = ListScope {
             with_expired: query.with_expired || query.stage == Some(Stage::Expired),
+            only_latest: query.only_latest,
             ..self.scope_of_lists(caller)
         };
         let mut filter = limit_to_caller(caller, query.filter)?;

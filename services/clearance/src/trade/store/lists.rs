@@ -24,6 +24,16 @@ use crate::cases::store::sales::HAS_SUCCESSOR;
 use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::Stage;
 
+/// The condition that the case `c` is open, or that its exporter has no later case for its car or its sale.
+const IS_OPEN_OR_LATEST: &str = "
+    and (c.state not in ('WITHDRAWN', 'INVALIDATED', 'EXPIRED')
+         or not exists (select 1 from cases later
+                        where later.tenant_id = c.tenant_id and later.vin = c.vin and later.id > c.id
+                          and later.exporter = c.exporter)
+            and not exists (select 1 from cases later
+                            where later.tenant_id = c.tenant_id and later.sale_id = c.sale_id
+                              and later.sale_id <> later.id and later.id > c.id))";
+
 /// The filters of a list of cars, apart from the stage. An empty filter matches everything.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct CarFilter {
@@ -53,6 +63,8 @@ pub(crate) struct ListScope<'a> {
     pub(crate) reach: Reach<'a>,
     /// True if expired cars without a later case have a stage of their own.
     pub(crate) with_expired: bool,
+    /// True if a closed case is left out when its car has a later one.
+    pub(crate) only_latest: bool,
 }
 
 impl<'a> ListScope<'a> {
@@ -61,6 +73,7 @@ impl<'a> ListScope<'a> {
             own_tenant: tenant,
             reach: Reach::Tenant(tenant),
             with_expired: false,
+            only_latest: false,
         }
     }
 }
@@ -126,6 +139,9 @@ macro_rules! push_cars {
             $query.push("c.tenant_id = ").push_bind($scope.own_tenant.as_str());
         }
 
+        if $scope.only_latest {
+            $query.push(IS_OPEN_OR_LATEST);
+        }
         if !$filter.exporter.is_empty() {
             $query.push(" and c.exporter = ");
             $query.push_bind($filter.exporter.as_str());

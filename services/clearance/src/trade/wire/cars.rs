@@ -257,6 +257,10 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
                 .or(case.certificate_last_day()),
         ),
         differing_fields: view.caveats.differing_fields(),
+        likely_import_charges: view
+            .charges
+            .as_ref()
+            .and_then(|estimate| estimate.0.likely.clone()),
         import_charges: view.charges.and_then(|estimate| estimate.0.total),
         unreachable: view.unreachable.into_iter().map(str::to_owned).collect(),
         update_time: Some(wire::timestamp(case.updated_at)),

@@ -391,6 +391,7 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
         only_suspended: message.only_suspended,
         only_differing: message.only_differing,
         with_expired: message.with_expired,
+        only_latest: message.only_latest,
         filter,
         stage,
         options: ViewOptions {

@@ -30,6 +30,7 @@ use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::authority::{Measures, Timeline, describe_change};
 use crate::pages::shipping::translate_warnings;
 use crate::pages::{Page, PageContext, validate_id};
+use crate::reasons::ReasonCard;
 use crate::rules::{CHINA_EXPORT, RuleIndex, SourceExt as _};
 use crate::texts::{TEXTS, text};
 
@@ -117,6 +118,61 @@ impl CarPage {
     /// True if the user decides on cases, and so reads the decision first.
     fn is_for_officer(&self) -> bool {
         self.layout.has_scope("clearance.decide") || self.layout.has_scope("clearance.override")
+    }
+
+    /// True if the page begins with what stands against the car, and with the decision on it.
+    fn is_held_for_officer(&self) -> bool {
+        self.is_for_officer()
+            && !self.layout.has_scope("clearance.submit")
+            && self.case.waits_for_officer()
+            && !self.record.reasons.blocking.is_empty()
+    }
+
+    /// The reasons at the top of a held car's page: all that stand against it. The rule that sends a rollback to a person
+    /// would only repeat the rollback.
+    fn list_held_reasons(&self) -> Vec<&ReasonCard> {
+        let blocking = &self.record.reasons.blocking;
+        let has_rollback = blocking
+            .iter()
+            .any(|reason| reason.rule_id == "CHECK-ODOMETER-WENT-BACK");
+        blocking
+            .iter()
+            .filter(|reason| !(has_rollback && reason.rule_id == "CN-MNT-2"))
+            .collect()
+    }
+
+    /// What is wrong with a held car, in one sentence.
+    fn name_problem(&self) -> &'static str {
+        let language = self.layout.locale.language;
+        let own_sentence = match self.list_held_reasons()[..] {
+            [only] => TEXTS.for_code("authority-problem", &only.rule_id),
+            _ => None,
+        };
+        own_sentence.map_or(text!(language, "authority-held"), |sentence| {
+            sentence.text(language)
+        })
+    }
+
+    /// True if a task need not show this reason, because the officer reads it with the decision.
+    fn belongs_to_hold(&self, reason: &ReasonCard) -> bool {
+        let mut blocking = self.record.reasons.blocking.iter();
+        self.is_held_for_officer() && blocking.any(|held| held.says_same_as(reason))
+    }
+
+    /// True if the page has this reason at its top, or beside a task.
+    fn shows_elsewhere(&self, reason: &ReasonCard) -> bool {
+        if self.is_held_for_officer() {
+            return self
+                .list_held_reasons()
+                .iter()
+                .any(|shown| shown.says_same_as(reason));
+        }
+
+        let of_obstacle = self.obstacle.iter().flat_map(|obstacle| &obstacle.reasons);
+        let of_tasks = self.tasks.iter().flat_map(|task| &task.reasons);
+        of_obstacle
+            .chain(of_tasks)
+            .any(|shown| shown.says_same_as(reason))
     }
 }
 

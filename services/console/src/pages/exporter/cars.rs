@@ -17,7 +17,7 @@ use crate::page::{Layout, render_page};
 use crate::pages::exporter::form_page::Link;
 use crate::pages::home::MarketNameList;
 use crate::pages::selection::{MAX_CARS, list_cars_by_id, selected_ids};
-use crate::pages::shipping::{awaits_deregistration, awaits_exit, format_price};
+use crate::pages::shipping::{awaits_deregistration, awaits_exit, format_price, reports_own_steps};
 use crate::pages::{Page, PageContext, market_name_or_code};
 use crate::texts::text;
 
@@ -66,18 +66,20 @@ struct BulkActions {
 }
 
 impl BulkActions {
-    fn new(cars: &[Car], language: Language) -> Self {
+    fn new(cars: &[Car], reports_exits: bool, language: Language) -> Self {
         let mut reports = Vec::new();
         let mut offer = |applies: fn(&Car) -> bool, url: Url, label| {
             if cars.iter().any(applies) {
                 reports.push((url, label));
             }
         };
-        offer(
-            awaits_exit,
-            address::Exits.into(),
-            text!(language, "exporter-task-action-enter-exit"),
-        );
+        if reports_exits {
+            offer(
+                awaits_exit,
+                address::Exits.into(),
+                text!(language, "exporter-task-action-enter-exit"),
+            );
+        }
         offer(
             awaits_deregistration,
             address::Deregistrations.into(),
@@ -188,6 +190,9 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
         )
     });
 
+    let reports_exits =
+        response.cars.iter().any(awaits_exit) && reports_own_steps(&context).await?;
+
     Ok(render_page(&CarsPage {
         layout: context.layout("cars"),
         notice: describe_saved_cars(&context),
@@ -204,7 +209,7 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
             .collect(),
         is_empty: !is_filtered && response.counts.iter().all(|count| count.cars == 0),
         is_in_progress: response.cars.iter().any(is_in_progress),
-        actions: BulkActions::new(&response.cars, request.language),
+        actions: BulkActions::new(&response.cars, reports_exits, request.language),
         next_page,
     }))
 }
@@ -240,6 +245,10 @@ pub(super) fn build_query(context: &PageContext) -> ListCarsRequest {
     let request = &context.request;
     ListCarsRequest {
         with_expired: true,
+        // A search or a contract also finds the earlier sales of a car.
+        only_latest: ["case", "contract", "text"]
+            .iter()
+            .all(|filter| request.field(filter).is_empty()),
         with_invoices: true,
         stage: Stage::from_str_name(request.field("stage"))
             .unwrap_or_default()
@@ -277,9 +286,15 @@ fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarR
 
 /// The estimated duties and taxes of a car; empty if there is no estimate.
 pub(super) fn describe_charges(car: &Car, context: &PageContext) -> String {
-    match &car.import_charges {
-        Some(amount) => context.request.locale().format_amount(Some(amount)),
-        None => String::new(),
+    let locale = context.request.locale();
+    match (&car.likely_import_charges, &car.import_charges) {
+        (Some(likely), _) => text!(
+            locale.language,
+            "exporter-charges-about",
+            amount = locale.format_figure(likely)
+        ),
+        (None, Some(range)) => locale.format_amount(Some(range)),
+        (None, None) => String::new(),
     }
 }
 

@@ -9,6 +9,7 @@ use tongguan_api::clearance::v1::{
 
 use super::cars::{StageTab, list_stage_tabs};
 use super::form_page::Link;
+use super::loose_ends::fetch_loose_ends;
 use super::next_steps::NextSteps;
 use super::{company, contracts};
 use crate::address;
@@ -45,6 +46,8 @@ pub(crate) struct Dashboard {
     returned: Vec<LicenceBatch>,
     /// The invoices that are due for revision; `None` while a service is down.
     revisions: Option<Vec<Link>>,
+    /// Cars that lack a buyer or an invoice.
+    loose_ends: Vec<Link>,
 }
 
 impl Dashboard {
@@ -55,6 +58,7 @@ impl Dashboard {
         let query = ListCarsRequest {
             page_size: 1,
             with_expired: true,
+            only_latest: true,
             ..context.own_cars_query()
         };
         let overview = context.gateway.call(&query).await?;
@@ -70,6 +74,7 @@ impl Dashboard {
             steps: NextSteps::fetch_or_defer(context, &overview.counts).await?,
             returned: Vec::new(),
             revisions: Some(Vec::new()),
+            loose_ends: Vec::new(),
         };
         if can_add_cars {
             dashboard.first_steps = list_onboarding_steps(context, has_cars).await?;
@@ -80,6 +85,7 @@ impl Dashboard {
         }
         if has_cars && can_add_cars {
             dashboard.revisions = fetch_due_revisions(context).await;
+            dashboard.loose_ends = fetch_loose_ends(context, &overview.counts).await?;
         }
 
         Ok(dashboard)

@@ -20,7 +20,8 @@ use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::pages::exporter::form_page::Link;
 use crate::pages::selection::{
-    MAX_CARS, MAX_SEARCHED_CARS, is_next_step_unknown, rank_deadline, url_with_cars,
+    MAX_CARS, MAX_SEARCHED_CARS, is_next_step_unknown, rank_deadline, sort_by_deadline,
+    split_into_parts, url_with_cars,
 };
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
@@ -229,13 +230,7 @@ fn group_by_next_step(cars: &[Car], context: &PageContext) -> Vec<StepGroup> {
 
 fn build_group(mut cars: Vec<&Car>, context: &PageContext) -> Option<StepGroup> {
     let language = context.request.language;
-    cars.sort_by_key(|car| {
-        (
-            rank_deadline(step_to_show(car)),
-            &car.batch_id,
-            &car.case_id,
-        )
-    });
+    sort_by_deadline(&mut cars);
     let first = cars.first()?;
     let mut task = step_to_show(first)?.clone();
     task.set_action(to_shared_action(task.action()));
@@ -266,42 +261,4 @@ fn build_group(mut cars: Vec<&Car>, context: &PageContext) -> Option<StepGroup> 
         parts: parts.collect(),
         count,
     })
-}
-
-/// The cars of one licence stay together. Otherwise those of the second part would count as left behind after the first has left.
-fn split_into_parts(cars: &[&Car]) -> Vec<Range<usize>> {
-    let mut parts: Vec<Range<usize>> = Vec::new();
-    let mut start = 0;
-
-    for batch in
-        cars.chunk_by(|left, right| !left.batch_id.is_empty() && left.batch_id == right.batch_id)
-    {
-        let end = start + batch.len();
-        match parts.last_mut() {
-            Some(part) if end - part.start <= MAX_CARS => part.end = end,
-            _ => parts.push(start..end),
-        }
-        start = end;
-    }
-    parts
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn cars_of_one_licence_are_not_split_between_two_steps() {
-        let cars: Vec<Car> = (0..205)
-            .map(|index| Car {
-                batch_id: (index / 19).to_string(),
-                ..Car::default()
-            })
-            .collect();
-
-        assert_eq!(
-            split_into_parts(&cars.iter().collect::<Vec<_>>()),
-            [0..190, 190..205]
-        );
-    }
 }

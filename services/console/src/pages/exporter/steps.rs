@@ -90,7 +90,7 @@ impl Step {
 }
 
 /// The step that a person sees first. For a car whose licence others have used, its page also offers the exit.
-pub(super) fn step_to_show(car: &Car) -> Option<&Task> {
+pub(crate) fn step_to_show(car: &Car) -> Option<&Task> {
     car.renewal_task.as_ref().or(car.next_step.as_ref())
 }
 

@@ -139,9 +139,10 @@ fn describe_portion(context: &PageContext, job: &str, rows: u64) -> Option<Porti
     let request = &context.request;
     let page =
         Url::from(address::TakeOn(job)).with_query(&[("contract", request.field("contract"))]);
+    let from: usize = request.field("from").parse().unwrap_or(0);
     Portion::new(
         page,
-        request.field("from").parse().unwrap_or(0),
+        from..from.saturating_add(MAX_CARS),
         rows as usize,
         request.language,
     )

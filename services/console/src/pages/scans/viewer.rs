@@ -15,7 +15,6 @@ use super::{ScanOfCar, count_cars_sharing, list_each_file_once};
 use crate::address::{self, Url};
 use crate::api::not_found;
 use crate::documents::DocumentNames;
-use crate::odometer::group_thousands;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
@@ -58,7 +57,10 @@ impl ViewerPage<'_> {
             value,
             finding: self.shown.describe_finding(typed, self.batch_id, language),
         };
-        let odometer = car.odometer_km.map(group_thousands).unwrap_or_default();
+        let odometer = car
+            .odometer_km
+            .map(|km| locale.format_count(km))
+            .unwrap_or_default();
         [
             row(
                 text!(language, "console-vin"),

@@ -24,7 +24,6 @@ use crate::address;
 use crate::api::ApiError;
 use crate::browser_request::BrowserRequest;
 use crate::locale::Locale;
-use crate::odometer::group_thousands;
 use crate::page::render_page;
 use crate::pages::PublicContext;
 use crate::texts::{TEXTS, message, text};
@@ -72,6 +71,14 @@ struct BuyerPage {
     certificate: Option<CertificateStateLabel>,
     /// The certificate's QR code as an SVG element; empty if there is none.
     qr_code: String,
+}
+
+impl BuyerPage {
+    fn has_doubtful_reading(&self) -> bool {
+        self.readings
+            .iter()
+            .any(|reading| reading.is_disputed || reading.is_taken_back)
+    }
 }
 
 #[derive(Template)]
@@ -363,7 +370,7 @@ fn list_readings(view: &BuyerView, locale: &Locale) -> Vec<ReadingRow> {
                 .text(language);
             ReadingRow {
                 day: locale.format_day(reading.date.as_ref()),
-                kilometres: group_thousands(reading.kilometres),
+                kilometres: locale.format_count(reading.kilometres),
                 source: match reading.source.as_str() {
                     _ if reading.from_inspection_report => {
                         text!(language, "shipping-reading-inspected").to_owned()

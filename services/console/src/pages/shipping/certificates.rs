@@ -118,7 +118,11 @@ pub(super) async fn list_certificates(_: address::Certificates, context: PageCon
         certificate_id: car.certificate_id.clone(),
         state: CertificateStateLabel::new(car.certificate_state(), &locale),
         progress: describe_exit_status(car.case_state(), locale.language),
-        last_day: locale.format_day(car.certificate_last_day.as_ref()),
+        last_day: locale.format_day(
+            car.certificate_last_day
+                .as_ref()
+                .filter(|_| car.certificate_state() != State::Revoked),
+        ),
     });
     let next_page = match response.next_page_token.as_str() {
         "" => String::new(),
@@ -133,7 +137,8 @@ pub(super) async fn list_certificates(_: address::Certificates, context: PageCon
         search: search.to_owned(),
         rows: rows.collect(),
         is_issuing: !uncertified.is_empty(),
-        has_cars_to_leave: response.cars.iter().any(awaits_exit),
+        has_cars_to_leave: response.cars.iter().any(awaits_exit)
+            && super::reports_own_steps(&context).await?,
         has_cars_to_deregister: response.cars.iter().any(awaits_deregistration),
         next_page,
     }))
@@ -235,6 +240,8 @@ struct CertificatePage {
     /// The default if the user may not read the case.
     case: Case,
     check: CertificateCheck,
+    /// True if the user reports the exit, and not customs.
+    reports_exit: bool,
     today: String,
 }
 
@@ -316,6 +323,8 @@ pub(super) async fn show_certificate(
         conditions,
         qr_code: draw_qr_code(&certificate.qr_text),
         today: context.user.today.clone(),
+        reports_exit: context.user.has_scope("clearance.submit")
+            && super::reports_own_steps(&context).await?,
         certificate,
         case,
         check,
@@ -356,7 +365,7 @@ fn list_certificate_details(
     let vehicle = &record.vehicle;
 
     let outcome = TEXTS
-        .for_code("certificate-outcome", &record.decision.outcome)
+        .for_code("certificate-summary", &record.decision.outcome)
         .map_or("", |message| message.text(language));
 
     // The case knows the last day only of its latest certificate.

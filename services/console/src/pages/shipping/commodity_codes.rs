@@ -38,9 +38,10 @@ struct ProposalRow {
 }
 
 impl ProposalRow {
-    /// `code` is what the car has or the user entered. Without one, the best candidate is selected.
+    /// `code` is what the car has or the user entered. Without one, the best candidate is selected, unless only
+    /// the clerk can tell the candidates apart.
     fn new(car: CarRow, code: &str, proposal: &CommodityCodeProposal, locale: &Locale) -> Self {
-        let candidates: Vec<Candidate> = proposal
+        let mut candidates: Vec<Candidate> = proposal
             .candidates
             .iter()
             .map(|candidate| {
@@ -57,6 +58,19 @@ impl ProposalRow {
                 }
             })
             .collect();
+
+        if candidates.len() > 1
+            && proposal
+                .missing_facts
+                .iter()
+                .any(|fact| fact == "driven_wheels")
+        {
+            let no_choice = Candidate {
+                code: String::new(),
+                label: text!(locale.language, "shipping-choose-code").to_owned(),
+            };
+            candidates.insert(0, no_choice);
+        }
 
         let mut notes: Vec<String> = proposal
             .notes
@@ -175,8 +189,13 @@ pub(super) async fn save_commodity_codes(
         // Tariffs print codes with dots, such as 8703.2341.10.
         let code = entered_code(&context, &car.case_id).replace(['.', ' '], "");
         if code.len() != CODE_DIGITS || !code.bytes().all(|byte| byte.is_ascii_digit()) {
+            let problem = if code.is_empty() {
+                text!(locale.language, "shipping-choose-code")
+            } else {
+                text!(locale.language, "violation-invalid-commodity-code")
+            };
             failures.push(CarRow {
-                problem: text!(locale.language, "violation-invalid-commodity-code").to_owned(),
+                problem: problem.to_owned(),
                 ..CarRow::new(car, &locale)
             });
         } else if code != car.commodity_code {
@@ -204,4 +223,37 @@ pub(super) async fn save_commodity_codes(
         [car] => Url::from(address::Car(&car.case_id)),
         _ => address::Cars.into(),
     }))
+}
+
+#[cfg(test)]
+mod tests {
+    use tongguan_api::clearance::v1::CommodityCodeCandidate;
+    use tongguan_language::Language;
+
+    use super::*;
+
+    #[test]
+    fn no_code_is_preselected_while_the_driven_wheels_are_unknown() {
+        let locale = Locale::new(Language::English);
+        let first_choice = |missing_fact: &str| {
+            let proposal = CommodityCodeProposal {
+                candidates: ["8703234210", "8703234110"]
+                    .map(|code| CommodityCodeCandidate {
+                        commodity_code: code.to_owned(),
+                        ..Default::default()
+                    })
+                    .into(),
+                missing_facts: vec![missing_fact.to_owned()],
+                ..Default::default()
+            };
+            let car = CarRow::new(&Car::default(), &locale);
+            ProposalRow::new(car, "", &proposal, &locale)
+                .candidates
+                .remove(0)
+                .code
+        };
+
+        assert_eq!(first_choice("driven_wheels"), "");
+        assert_eq!(first_choice("seats"), "8703234210");
+    }
 }

@@ -15,7 +15,7 @@ pub(super) enum LicenceRecorder {
 }
 
 /// True if no authority works on this installation, so that the exporter reports its licences and exits.
-pub(super) async fn reports_own_steps(context: &PageContext) -> Result<bool, ApiError> {
+pub(in crate::pages) async fn reports_own_steps(context: &PageContext) -> Result<bool, ApiError> {
     if let Some(company) = context.gateway.find_company().await? {
         return Ok(company.reports_own_steps);
     }

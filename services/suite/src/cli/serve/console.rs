@@ -27,7 +27,6 @@ pub(in crate::cli) fn format_exporter_sign_in_line(
 ) -> String {
     let grant = Grant::new(tenant, "示例文员 Demo clerk")
         .role(Role::Exporter)
-        .role(Role::CustomsOfficer)
         .organisation(organisation);
     create_sign_in_link(started, grant).map_or_else(
         || format!("  console {}/   opens in a browser", started.url()),
@@ -35,25 +34,30 @@ pub(in crate::cli) fn format_exporter_sign_in_line(
     )
 }
 
-/// Output lines with links for two licence officers of an authority, because a refusal takes two.
+/// Output lines with links for two licence officers of an authority, because a refusal takes two, and for a customs officer.
 pub(in crate::cli) fn format_officer_lines(started: &StartedSuite) -> Vec<String> {
     let officers = [
         (
             "officer",
-            "officer-1",
+            ("commerce", "officer-1", Role::LicenceOfficer),
             "an authority's officer, with an application waiting",
         ),
         (
             "second ",
-            "officer-2",
+            ("commerce", "officer-2", Role::LicenceOfficer),
             "the colleague who confirms a refusal",
+        ),
+        (
+            "customs",
+            ("customs", "customs-1", Role::CustomsOfficer),
+            "a customs officer, who records exits",
         ),
     ];
 
     officers
         .into_iter()
-        .filter_map(|(label, subject, description)| {
-            let grant = Grant::new("commerce".parse().ok()?, subject).role(Role::LicenceOfficer);
+        .filter_map(|(label, (tenant, subject, role), description)| {
+            let grant = Grant::new(tenant.parse().ok()?, subject).role(role);
             let url = create_sign_in_link(started, grant)?;
             Some(format!("  {label} {url}   the same for {description}"))
         })

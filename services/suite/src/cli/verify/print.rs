@@ -1,10 +1,11 @@
-//! Prints the result for an officer: the verdict, the headline, the car, the age of the data, then the checks.
+//! Prints the result for an officer: the verdict and the headline, then the questions of the verification page.
 
 use tongguan_api::clearance::v1::Condition;
 use tongguan_certificate::sources::Recorder;
 use tongguan_certificate::{MatchResult, Outcome, Reason, Report, Verdict};
 use tongguan_language::Language;
 use tongguan_language::findings::describe_finding;
+use tongguan_language::headline::HeadlineKind;
 use tongguan_language::user_text::quote;
 use unicode_width::UnicodeWidthStr;
 
@@ -12,7 +13,7 @@ use super::trust::ROOT_KEY_GIVEN;
 use super::{TestRefusal, Verification};
 use crate::cli::{join_texts, output};
 use crate::report::pad_to_width;
-use crate::texts::text;
+use crate::texts::{message, text};
 
 /// What the certificate calls itself, with waived steps, changed facts and findings.
 fn describe_headline(verification: &Verification, language: Language) -> Vec<String> {
@@ -81,133 +82,222 @@ fn describe_findings(verification: &Verification, language: Language) -> Vec<Str
         .collect()
 }
 
-/// Prints the verdict with its explanation, the comparison with the car, the age of the status, the sources, and each check.
-pub(super) fn print_verification(verification: &Verification, is_online: bool, language: Language) {
+/// Prints the verdict, and answers the questions of the verification page. `shows_checks` adds each single check.
+pub(super) fn print_verification(
+    verification: &Verification,
+    is_online: bool,
+    shows_checks: bool,
+    language: Language,
+) {
+    let report = &verification.report;
+    let mut lines = describe_verdict(verification, language);
+
+    if report.record.is_some() {
+        let sections = [
+            (
+                message!("certificate-question-genuine"),
+                describe_status(verification, is_online, language),
+            ),
+            (
+                message!("certificate-question-car"),
+                describe_car(verification, language),
+            ),
+            (
+                message!("certificate-question-who"),
+                describe_signed_sources(verification, language),
+            ),
+            (
+                message!("certificate-question-found"),
+                [
+                    describe_findings(verification, language),
+                    describe_decision(verification, language),
+                ]
+                .concat(),
+            ),
+            (
+                message!("certificate-question-action"),
+                vec![advise(verification, language).to_owned()],
+            ),
+        ];
+        for (question, answers) in sections
+            .into_iter()
+            .filter(|(_, answers)| !answers.is_empty())
+        {
+            lines.extend([String::new(), question.text(language).to_owned()]);
+            lines.extend(answers.iter().map(|answer| format!("  {answer}")));
+        }
+    }
+
+    // Without a record, only the checks say what is wrong.
+    if report.record.is_none() {
+        lines.extend(describe_checks(report, language));
+        lines.extend(caution_about_root_key(verification, language));
+    } else if shows_checks {
+        lines.push(String::new());
+        lines.extend(describe_checks(report, language));
+    }
+
+    for line in lines {
+        output::print_line(&line);
+    }
+}
+
+/// The verdict with its warnings, its explanation, the headline and the findings.
+fn describe_verdict(verification: &Verification, language: Language) -> Vec<String> {
     let report = &verification.report;
 
     let verdict = serde_json::to_value(report.verdict).unwrap_or_default();
     let verdict = verdict.as_str().unwrap_or_default();
-    output::print_line(&format!("{verdict} ({})", report.reason.code()));
-    match verification.refused {
-        Some(TestRefusal::TestCertificate) => {
-            output::print_line(text!(language, "cli-verify-test-refused"));
-        }
-        Some(TestRefusal::TestNotChecked) => {
-            output::print_line(text!(language, "cli-verify-test-unchecked"));
-        }
-        None => {}
-    }
-    for warning in &verification.warnings {
-        output::print_line(tongguan_answer::headline::translate_warning(
-            warning, language,
-        ));
-    }
+    let mut lines = vec![format!("{verdict} ({})", report.reason.code())];
+    lines.extend(verification.refused.map(|refusal| match refusal {
+        TestRefusal::TestCertificate => text!(language, "cli-verify-test-refused").to_owned(),
+        TestRefusal::TestNotChecked => text!(language, "cli-verify-test-unchecked").to_owned(),
+    }));
+    lines.extend(
+        verification.warnings.iter().map(|warning| {
+            tongguan_answer::headline::translate_warning(warning, language).to_owned()
+        }),
+    );
 
     // Whoever may let the car pass reads first who stands behind it. Anybody else reads first what is wrong.
     let is_yes_with_warning = report.verdict == Verdict::Valid && !verification.warnings.is_empty();
     let explanation = explain_verdict(report, language).filter(|_| !is_yes_with_warning);
     let explanation = Vec::from_iter(explanation.map(str::to_owned));
     let mut paragraphs = [
-        [
-            describe_headline(verification, language),
-            describe_decision(verification, language),
-        ]
-        .concat(),
+        describe_headline(verification, language),
         [explanation, tabulate_comparisons(report, language)].concat(),
     ];
     if !report.verdict.allows_passage() {
         paragraphs.reverse();
     }
-    for line in paragraphs.concat() {
-        output::print_line(&line);
-    }
+    [lines, paragraphs.concat()].concat()
+}
+
+/// What is known of the certificate's status, from whom, and how old that is.
+fn describe_status(
+    verification: &Verification,
+    is_online: bool,
+    language: Language,
+) -> Vec<String> {
+    let mut lines = Vec::new();
     if let Some(declaration) = &verification.reserved_for {
         let declaration = quote(declaration, language);
-        output::print_line(&text!(
+        lines.push(text!(
             language,
             "cli-verify-own-reservation",
             declaration = &declaration
         ));
     }
-    if let Some(line) = describe_export(verification, language) {
-        output::print_line(&line);
-    }
-    if report.record.is_some() {
-        output::print_line(&describe_status_age(report, language));
-    }
+    lines.extend(describe_export(verification, language));
+    lines.push(describe_status_age(&verification.report, language));
 
     match verification.issuer_says.as_deref() {
         Some("VALID" | "EXPORTED") => {}
-        Some(verdict) => output::print_line(&text!(
-            language,
-            "cli-verify-issuer-says",
-            verdict = verdict
-        )),
-        None if is_online && report.record.is_some() => {
-            output::print_line(text!(language, "cli-verify-issuer-silent"));
-        }
+        Some(verdict) => lines.push(text!(language, "cli-verify-issuer-says", verdict = verdict)),
+        None if is_online => lines.push(text!(language, "cli-verify-issuer-silent").to_owned()),
         None => {}
     }
-    match verification.photograph_matches {
-        Some(true) => output::print_line(text!(language, "cli-verify-photograph-matches")),
-        Some(false) => output::print_line(text!(language, "cli-verify-photograph-differs")),
-        None => {}
-    }
-
-    if report.record.is_some() {
-        if let Some(signed_at) = verification.sources_signed_at {
-            output::print_line(&text!(
-                language,
-                "cli-verify-signed-sources",
-                signed_at = signed_at.to_string()
-            ));
-        }
-        for line in super::sources::describe_sources(verification.sources.as_ref(), language) {
-            output::print_line(&line);
-        }
-    }
-
-    print_checks(verification, language);
+    lines.extend(caution_about_root_key(verification, language));
+    lines
 }
 
-/// Prints each check, the data on which the checks relied, and what is left for a person to compare.
-fn print_checks(verification: &Verification, language: Language) {
-    let report = &verification.report;
-    for check in &report.checks {
-        let reason = check
-            .reason
-            .map(|reason| format!(": {}", reason.code()))
-            .unwrap_or_default();
-        output::print_line(&format!("  {:?} {:?}{reason}", check.name, check.outcome));
+fn caution_about_root_key(verification: &Verification, language: Language) -> Option<String> {
+    let origin = verification.root_key;
+    (origin != ROOT_KEY_GIVEN).then(|| text!(language, "cli-verify-root-key", origin = origin))
+}
+
+/// The signed values that a person compares with the car, and the result for a photograph.
+fn describe_car(verification: &Verification, language: Language) -> Vec<String> {
+    let mut lines: Vec<String> = verification
+        .report
+        .compare_with_car
+        .iter()
+        .filter_map(|value| {
+            let label = match value.field {
+                "vin" => message!("certificate-vin"),
+                "make" => message!("certificate-make"),
+                "model" => message!("certificate-model"),
+                "colour" => message!("certificate-colour"),
+                "model_year" => message!("certificate-model-year"),
+                "engine_number_ends_with" => message!("certificate-engine-tail"),
+                "battery_number_ends_with" => message!("certificate-battery-tail"),
+                "destination" => message!("certificate-destination"),
+                // No person can compare the digest of a photograph.
+                _ => return None,
+            };
+            Some(format!("{}: {}", label.text(language), value.stated))
+        })
+        .collect();
+
+    match verification.photograph_matches {
+        Some(true) => lines.push(text!(language, "cli-verify-photograph-matches").to_owned()),
+        Some(false) => lines.push(text!(language, "cli-verify-photograph-differs").to_owned()),
+        None => {}
     }
+    lines
+}
+
+fn describe_signed_sources(verification: &Verification, language: Language) -> Vec<String> {
+    let signed = verification.sources_signed_at.map(|signed_at| {
+        text!(
+            language,
+            "cli-verify-signed-sources",
+            signed_at = signed_at.to_string()
+        )
+    });
+    let sources = super::sources::describe_sources(verification.sources.as_ref(), language);
+    signed.into_iter().chain(sources).collect()
+}
+
+fn advise(verification: &Verification, language: Language) -> &'static str {
+    let kind = verification.to_headline().map(|headline| headline.kind);
+    let is_unsettled = !verification.warnings.is_empty()
+        || !verification.car_findings.is_empty()
+        || verification.photograph_matches == Some(false)
+        || !kind.is_some_and(HeadlineKind::allows_release);
+
+    if !verification.report.verdict.allows_passage()
+        || kind == Some(HeadlineKind::Test)
+        || verification.refused.is_some()
+    {
+        text!(language, "cli-verify-action-stop")
+    } else if is_unsettled {
+        text!(language, "cli-verify-action-settle")
+    } else {
+        text!(language, "cli-verify-action-compare")
+    }
+}
+
+/// Each check, and the data on which the checks relied.
+fn describe_checks(report: &Report, language: Language) -> Vec<String> {
+    let mut lines: Vec<String> = report
+        .checks
+        .iter()
+        .map(|check| {
+            let reason = check.reason.map(|reason| format!(": {}", reason.code()));
+            format!(
+                "  {:?} {:?}{}",
+                check.name,
+                check.outcome,
+                reason.unwrap_or_default()
+            )
+        })
+        .collect();
 
     let freshness = &report.freshness;
-    let age = age_in_words(freshness.bundle_age, language);
-    output::print_line(&text!(
+    lines.push(text!(
         language,
         "cli-verify-checked-for",
         time = freshness.checked_at.to_string()
     ));
-    output::print_line(&text!(
+    lines.push(text!(
         language,
         "cli-verify-bundle",
         edition = freshness.bundle_version.to_string(),
-        age = &age,
+        age = &age_in_words(freshness.bundle_age, language),
         until = freshness.bundle_expires_at.to_string()
     ));
-    if verification.root_key != ROOT_KEY_GIVEN {
-        let origin = verification.root_key;
-        output::print_line(&text!(language, "cli-verify-root-key", origin = origin));
-    }
-
-    for field in &report.compare_with_car {
-        output::print_line(&text!(
-            language,
-            "cli-verify-compare",
-            field = field.field.to_string(),
-            value = &field.stated
-        ));
-    }
+    lines
 }
 
 /// Explanation of a verdict, or the step that follows from it.

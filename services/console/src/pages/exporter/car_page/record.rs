@@ -21,6 +21,8 @@ pub(super) struct CaseRecord {
     pub(super) document_choices: Vec<(String, String)>,
     pub(super) differences: Vec<Difference>,
     pub(super) events: Vec<CaseEvent>,
+    /// The English sentences of the decision.
+    sentences: Vec<String>,
 }
 
 impl CaseRecord {
@@ -51,12 +53,22 @@ impl CaseRecord {
         );
 
         Ok(Self {
+            sentences: decision
+                .reasons
+                .iter()
+                .map(|reason| reason.text_en.clone())
+                .collect(),
             reasons: ReasonCards::new(&decision, locale, names, rules),
             fields: list_fact_fields(&decision, locale),
             document_choices: names.choices(missing_codes),
             differences: empty_if_unavailable(reconciliation)?.differences,
             events: empty_if_unavailable(events.map(|(events, _has_more)| events))?,
         })
+    }
+
+    /// True if a reason of the decision says what this difference would say.
+    pub(super) fn is_reason(&self, difference: &Difference) -> bool {
+        difference.kind.is_empty() && self.sentences.contains(&difference.message)
     }
 
     /// Places the changes of the price among the events.

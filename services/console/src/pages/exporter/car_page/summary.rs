@@ -1,7 +1,11 @@
 //! The data of a car beside its tasks: values, official numbers and photographs.
 
 use tongguan_api::clearance::v1::Car;
+use tongguan_api::clearance::v1::certificate::State as CertificateState;
 use tongguan_api::registry::v1::Vehicle;
+use tongguan_api::registry::v1::odometer_reading::Source;
+use tongguan_rpc::wire::parse_odometer;
+use tongguan_vocabulary::Odometer;
 
 use crate::address::{self, Url};
 use crate::api_date::format_api_date;
@@ -73,7 +77,7 @@ pub(super) fn summarize_car(
         ),
         (
             text!(language, "exporter-field-odometer"),
-            describe_mileage(vehicle, &locale).unwrap_or_default(),
+            describe_mileage(car, vehicle, &locale).unwrap_or_default(),
         ),
         (
             text!(language, "exporter-field-manufacturer"),
@@ -110,17 +114,40 @@ pub(super) fn summarize_car(
         ),
         (
             text!(language, "exporter-certificate-last-day"),
-            locale.format_day(car.certificate_last_day.as_ref()),
+            locale.format_day(
+                car.certificate_last_day
+                    .as_ref()
+                    .filter(|_| car.certificate_state() != CertificateState::Revoked),
+            ),
         ),
     ];
     summary.retain(|(_, value)| !value.is_empty());
     summary
 }
 
-/// The latest odometer reading that nobody disputes, with its day.
-fn describe_mileage(vehicle: &Vehicle, locale: &Locale) -> Option<String> {
-    let reading = latest_reading_of(vehicle)?;
-    Some(locale.describe_reading(reading.odometer.as_ref()?, reading.date.as_ref()))
+/// The latest odometer reading that nobody disputes, with its day. A higher inspected one takes the place of a declared one,
+/// because a list's mileage is dated on the day of its import.
+fn describe_mileage(car: &Car, vehicle: &Vehicle, locale: &Locale) -> Option<String> {
+    let latest = latest_reading_of(vehicle)?;
+    let mut readings = vec![(latest.odometer, latest.date)];
+    if latest.source() == Source::Declared {
+        let by_body = vehicle
+            .odometer_readings
+            .iter()
+            .rfind(|reading| !reading.disputed && reading.source() == Source::Inspection);
+        readings.extend(by_body.map(|reading| (reading.odometer, reading.date)));
+
+        let on_paper = car.inspection_report.as_ref();
+        readings.extend(
+            on_paper.and_then(|report| Some((report.statements.as_ref()?.odometer, report.issued))),
+        );
+    }
+
+    let (odometer, day) = readings
+        .into_iter()
+        .filter_map(|(odometer, day)| Some((odometer?, day)))
+        .max_by_key(|(odometer, _)| parse_odometer(odometer).ok().map(Odometer::to_km))?;
+    Some(locale.describe_reading(&odometer, day.as_ref()))
 }
 
 /// The first photographs of the car's inspection. None if the report cannot be read.
@@ -209,4 +236,39 @@ pub(super) fn summarize_paper_report(car: &Car, locale: &Locale) -> Vec<(&'stati
     ];
     summary.retain(|(_, value)| !value.is_empty());
     summary
+}
+
+#[cfg(test)]
+mod tests {
+    use tongguan_api::common::v1::{self as common, odometer::Unit};
+    use tongguan_api::registry::v1::OdometerReading;
+    use tongguan_language::Language;
+
+    use super::*;
+
+    #[test]
+    fn inspected_mileage_is_shown_unless_a_later_declared_one_is_higher() {
+        let describe = |declared_km| {
+            let readings = [
+                (Source::Inspection, 38_540),
+                (Source::Declared, declared_km),
+            ]
+            .map(|(source, km)| OdometerReading {
+                odometer: Some(common::Odometer {
+                    value: Some(km),
+                    unit: Unit::Km.into(),
+                }),
+                source: source.into(),
+                ..Default::default()
+            });
+            let vehicle = Vehicle {
+                odometer_readings: readings.into(),
+                ..Default::default()
+            };
+            describe_mileage(&Car::default(), &vehicle, &Locale::new(Language::English)).unwrap()
+        };
+
+        assert!(describe(38_000).starts_with("38,540"));
+        assert!(describe(39_000).starts_with("39,000"));
+    }
 }

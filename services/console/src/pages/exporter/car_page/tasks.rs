@@ -34,6 +34,16 @@ pub(super) struct TaskRow {
     pub(super) links: Vec<Link>,
 }
 
+impl TaskRow {
+    /// True if the row says more than a stepper does.
+    pub(super) fn has_details(&self) -> bool {
+        !(self.needed.is_empty()
+            && self.links.is_empty()
+            && self.step.action.is_empty()
+            && self.reasons.is_empty())
+    }
+}
+
 /// A missing fact or document, with the rules that ask for it.
 pub(super) struct RequirementLine {
     pub(super) text: String,
@@ -122,7 +132,7 @@ impl TaskWriter<'_> {
         let mut cards: Vec<ReasonCard> = Vec::new();
         for reason in &task.reasons {
             let card = build_reason_card(reason, self.decision, &locale, self.names, self.rules);
-            if cards.iter().all(|other| other.text != card.text) {
+            if !cards.iter().any(|other| other.says_same_as(&card)) {
                 cards.push(card);
             }
         }
