@@ -105,7 +105,7 @@ async fn authority_settles_a_mistyped_reading_for_the_buyer_and_the_next_sale() 
             platform
                 .open_buyers_page_of(&car.case_id)
                 .await
-                .contains("523\u{a0}000")
+                .contains("523,000")
         );
         let entry = car.find_reading(HIGH_KM).await;
         assert_eq!(
@@ -120,7 +120,7 @@ async fn authority_settles_a_mistyped_reading_for_the_buyer_and_the_next_sale() 
             !platform
                 .open_buyers_page_of(&car.case_id)
                 .await
-                .contains("523\u{a0}000")
+                .contains("523,000")
         );
         assert!(!car.list_disclosed_readings().await.contains("disputed"));
         car.reopen(Reopening::OtherContract).await;

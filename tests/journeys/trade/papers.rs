@@ -215,7 +215,7 @@ async fn batch_papers_are_completed_downloaded_and_outdated_by_a_new_price(setti
         "packing-list-",
         "dangerous-goods-",
         "missing.txt",
-        "car.brand_type",
+        "品牌类型 / Brand type",
     ] {
         assert!(archive.contains(part), "{part}");
     }
