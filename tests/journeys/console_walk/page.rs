@@ -58,7 +58,7 @@ fn has_field_name(text: &str) -> bool {
     list_words(text).any(|word| word.trim_matches('_').contains('_'))
 }
 
-/// Such as KZ-VEHICLE-AGE. The number of a contract or a report has no three parts without digits.
+/// True if a word begins with three groups of capitals, as the rule id KZ-VEHICLE-AGE does. Numbers of contracts have digits.
 fn has_rule_id(text: &str) -> bool {
     let is_capitals =
         |part: &&str| part.len() > 1 && part.bytes().all(|byte| byte.is_ascii_uppercase());

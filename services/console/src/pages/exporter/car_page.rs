@@ -141,7 +141,7 @@ impl CarPage {
             .collect()
     }
 
-    /// What is wrong with a held car, in one sentence.
+    /// Returns the heading of a held car's page. It names the problem only if there is just one.
     fn name_problem(&self) -> &'static str {
         let language = self.layout.locale.language;
         let own_sentence = match self.list_held_reasons()[..] {

@@ -1,7 +1,6 @@
 //! The top of an exporter's start page: what is due, or what to do first.
 
 use askama::Template;
-use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1::{
     LicenceBatch, ListCarsRequest, ListIssuedPapersRequest, ListLicenceBatchesRequest, Stage,
     licence_batch,
@@ -9,7 +8,7 @@ use tongguan_api::clearance::v1::{
 
 use super::cars::{StageTab, list_stage_tabs};
 use super::form_page::Link;
-use super::loose_ends::fetch_loose_ends;
+use super::loose_ends::{fetch_loose_ends, is_within_days};
 use super::next_steps::NextSteps;
 use super::{company, contracts};
 use crate::address;
@@ -104,22 +103,15 @@ async fn fetch_returned_batches(context: &PageContext) -> Result<Vec<LicenceBatc
     }
 
     batches.retain(|batch| {
+        let changed = batch.update_time.map(|time| time.seconds);
         let is_news = batch.state() == licence_batch::State::Open
             || batch.schedule.is_empty()
-                && last_day_of_reminder(batch)
-                    >= tongguan_vocabulary::parse_day(&context.user.today);
+                && is_within_days(changed, RETURN_REMINDER_DAYS, &context.user.today);
         is_news
             && !batch.returned_because.is_empty()
             && batch.exporter_code == context.user.own_exporter_code()
     });
     Ok(batches)
-}
-
-fn last_day_of_reminder(batch: &LicenceBatch) -> Option<time::Date> {
-    OffsetDateTime::from_unix_timestamp(batch.update_time?.seconds)
-        .ok()?
-        .date()
-        .checked_add(Duration::days(RETURN_REMINDER_DAYS))
 }
 
 async fn fetch_due_revisions(context: &PageContext) -> Option<Vec<Link>> {

@@ -1,4 +1,4 @@
-//! What an exporter has left undone although no task of a car waits for it: a new buyer, or an invoice.
+//! Reminds the exporter of cars that lack a buyer or an invoice. The API has no task for either.
 
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1::{Car, CaseState, ListCarsRequest, Stage, StageCount, document};
@@ -15,7 +15,7 @@ const BUYER_REMINDER_DAYS: i64 = 90;
 /// The stages between licence and deregistration.
 const SHIPPING_STAGES: [Stage; 3] = [Stage::DeregistrationDue, Stage::Exited, Stage::Licensed];
 
-/// A link to the page that mends it, for each kind of loose end that some car has.
+/// Returns one link for the cars without a buyer and one for those without an invoice, if there are any.
 pub(super) async fn fetch_loose_ends(
     context: &PageContext,
     counts: &[StageCount],
@@ -67,12 +67,17 @@ async fn list_newest_cars(
 }
 
 fn needs_buyer(car: &Car, today: &str) -> bool {
-    let last_reminder = car
-        .update_time
-        .and_then(|time| OffsetDateTime::from_unix_timestamp(time.seconds).ok())
-        .and_then(|time| time.date().checked_add(Duration::days(BUYER_REMINDER_DAYS)));
+    let changed = car.update_time.map(|time| time.seconds);
     (car.sale_cancelled || car.case_state() == CaseState::Withdrawn)
-        && last_reminder >= tongguan_vocabulary::parse_day(today)
+        && is_within_days(changed, BUYER_REMINDER_DAYS, today)
+}
+
+/// True if `today` is at most `days` after the day of this Unix time.
+pub(super) fn is_within_days(unix_seconds: Option<i64>, days: i64, today: &str) -> bool {
+    let last_day = unix_seconds
+        .and_then(|seconds| OffsetDateTime::from_unix_timestamp(seconds).ok())
+        .and_then(|time| time.date().checked_add(Duration::days(days)));
+    last_day >= tongguan_vocabulary::parse_day(today)
 }
 
 async fn list_cars_without_invoice(

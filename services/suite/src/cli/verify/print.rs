@@ -173,7 +173,7 @@ fn describe_verdict(verification: &Verification, language: Language) -> Vec<Stri
     [lines, paragraphs.concat()].concat()
 }
 
-/// What is known of the certificate's status, from whom, and how old that is.
+/// Describes the certificate's status, the age of the status list, and the origin of the root key.
 fn describe_status(
     verification: &Verification,
     is_online: bool,
