@@ -62,6 +62,7 @@ mod reports;
 mod required_fields;
 mod restores;
 mod sales;
+mod sales_contracts;
 mod scans;
 mod selections;
 pub(crate) mod shipments;

@@ -112,6 +112,18 @@ contract.trade_mode:
   label: { zh: "贸易方式", en: "Kind of trade", ru: "Вид торговли" }
   source: contract
   settable: true
+contract.departure:
+  label: { zh: "预计发运日期", en: "Planned departure", ru: "Плановая дата отправки" }
+  source: contract
+  form: date
+  untracked: true
+# The clauses of the contract, or else of the company. The block "clauses" prints them.
+contract.after_sales:
+  label: { zh: "售后服务条款", en: "After-sales clauses", ru: "Условия послепродажного обслуживания" }
+  source: company
+contract.other_clauses:
+  label: { zh: "其他条款", en: "Other clauses", ru: "Прочие условия" }
+  source: company
 invoice.number:
   label: { zh: "发票号", en: "Invoice number", ru: "Номер счёта" }
   source: paper-values

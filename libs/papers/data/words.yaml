@@ -133,6 +133,10 @@ only-in-chinese:
   zh: "以下项目没有拉丁字母写法，境外买方和海关可能无法阅读：{labels}。"
   en: "These values have no form in Latin letters, so the buyer and foreign customs may not be able to read them: {labels}."
   ru: "Эти данные не указаны латиницей, и покупатель или иностранная таможня могут их не прочесть: {labels}."
+clauses-untranslated:
+  zh: "部分合同条款只有中文，境外买方可能无法阅读。"
+  en: "Some clauses are only in Chinese, so the buyer may not be able to read them."
+  ru: "Часть условий есть только на китайском, и покупатель может их не прочесть."
 on-other-invoice:
   zh: "{vins} 已列入 {number}，不能重复开具。如需更改，请修订或作废该单证。"
   en: "{number} already has {vins}. To change it, revise or void it."

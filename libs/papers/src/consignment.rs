@@ -40,7 +40,7 @@ pub struct Car {
     pub is_young: bool,
     /// What the rules say about the car. Only the declaration of conformity needs it.
     pub rule_check: RuleCheck,
-    /// The findings about the car, such as flood damage. Only the declaration of conformity prints them.
+    /// The findings about the car, such as flood damage. The declaration of conformity and the sales contract print them.
     pub findings: Vec<CarFinding>,
     /// The values that two sources state differently.
     pub conflicts: Vec<Conflict>,
@@ -83,6 +83,9 @@ pub struct Consignment {
     pub cars: Vec<Car>,
     /// Their batch; `None` for chosen cars.
     pub batch: Option<Batch>,
+    /// For a sales contract, its terms of today and its clauses. They come before the cars' own,
+    /// because a car that has left keeps the terms of that time.
+    pub contract: Values,
     /// The day whose tariff applies.
     pub day: Date,
     /// True if the data comes from a sandbox.

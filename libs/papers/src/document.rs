@@ -29,6 +29,7 @@ pub(crate) enum DocumentPart {
     #[serde(skip)]
     Photographs(Arc<[Photograph]>),
     Signature(Vec<FilledField>),
+    Seals(Vec<FilledField>),
     NewPage,
 }
 
@@ -124,7 +125,9 @@ impl FilledDocument {
                 | DocumentPart::Warning(text) => {
                     texts.push(text);
                 }
-                DocumentPart::Fields(fields) | DocumentPart::Signature(fields) => {
+                DocumentPart::Fields(fields)
+                | DocumentPart::Signature(fields)
+                | DocumentPart::Seals(fields) => {
                     texts.extend(fields.iter().flat_map(|field| [&field.label, &field.value]));
                 }
                 DocumentPart::Table(table) => {

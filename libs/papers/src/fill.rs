@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::document::{DocumentPart, FilledColumn, FilledDocument, FilledField, FilledTable};
 use crate::library::TemplateLibrary;
 use crate::record::{MissingCarValue, Record, TemplateValue, ValueOfCars, Values};
-use crate::template::{Field, Letterhead, Table, Template, TemplateBlock};
+use crate::template::{Clauses, Field, Letterhead, Table, Template, TemplateBlock};
 use crate::text::{Placeholder, Text};
 use crate::values::ValueFormat;
 
@@ -79,6 +79,8 @@ impl<'a> TemplateFiller<'a> {
             TemplateBlock::Signature(fields) => {
                 Some(DocumentPart::Signature(self.fill_fields(fields)))
             }
+            TemplateBlock::Seals(fields) => Some(DocumentPart::Seals(self.fill_fields(fields))),
+            TemplateBlock::Clauses(clauses) => return self.fill_clauses(clauses),
             TemplateBlock::Table(table) => self.fill_table(table),
             TemplateBlock::NewPage => Some(DocumentPart::NewPage),
             TemplateBlock::Photographs(_) if self.record.photographs.is_empty() => None,
@@ -91,6 +93,26 @@ impl<'a> TemplateFiller<'a> {
             }
         };
         part.into_iter().collect()
+    }
+
+    /// The heading and the paragraphs of clauses; nothing if their text is empty.
+    fn fill_clauses(&mut self, clauses: &Clauses) -> Vec<DocumentPart> {
+        let Some(text) = self.fill_text_unless_empty(&clauses.text) else {
+            return Vec::new();
+        };
+
+        // A print records only the Chinese of other values, but a changed translation of a clause
+        // changes the contract too.
+        let checksum = text.checksum();
+        for placeholder in clauses.text.placeholders() {
+            self.record_printed_value(placeholder.name, String::new(), &checksum);
+        }
+
+        let mut parts = vec![DocumentPart::Heading(
+            self.fill_text(&clauses.heading, None),
+        )];
+        parts.extend(text.split_lines().map(DocumentPart::Paragraph));
+        parts
     }
 
     /// Fills labelled values, and drops those whose value is empty.

@@ -23,6 +23,8 @@ pub enum Kind {
     CustomsDeclaration,
     /// The data that a carrier needs about vehicles with fuel or a traction battery.
     DangerousGoods,
+    /// The contract between the exporter and its buyer. It is written only on request.
+    SalesContract,
     /// The report of an inspection body.
     InspectionReport,
 }
@@ -53,14 +55,16 @@ impl Kind {
             Self::PackingList => "packing-list",
             Self::CustomsDeclaration => "customs-declaration",
             Self::DangerousGoods => "dangerous-goods",
+            Self::SalesContract => "sales-contract",
             Self::InspectionReport => "inspection-report",
         }
     }
 
-    /// The paper of a consignment that has this name.
+    /// The exporter's paper that has this name.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::OF_CONSIGNMENT
             .into_iter()
+            .chain([Self::SalesContract])
             .find(|kind| kind.as_str() == name)
     }
 
@@ -74,8 +78,15 @@ impl Kind {
         match self {
             Self::Invoice | Self::PackingList => Some("invoice.number"),
             Self::ProformaInvoice => Some("proforma.number"),
+            Self::SalesContract => Some("contract.number"),
             _ => None,
         }
+    }
+
+    /// True if no later paper of this kind may have the same number. A packing list and a sales
+    /// contract only repeat a number that was given elsewhere.
+    pub const fn uses_up_its_number(self) -> bool {
+        matches!(self, Self::Invoice | Self::ProformaInvoice)
     }
 
     /// True if the paper goes to an authority, which compares it with the registration certificate.

@@ -50,6 +50,7 @@ const BUILT_IN_FILES: &[(&str, &str)] = data_files![
     "templates/licence-application.yaml",
     "templates/packing-list.yaml",
     "templates/proforma-invoice.yaml",
+    "templates/sales-contract.yaml",
 ];
 
 static BUILT_IN: LazyLock<Result<Arc<TemplateLibrary>, Error>> =
@@ -87,7 +88,7 @@ impl TemplateLibrary {
         let mut templates = BTreeMap::new();
         for kind in Kind::OF_CONSIGNMENT
             .into_iter()
-            .chain([Kind::InspectionReport])
+            .chain([Kind::SalesContract, Kind::InspectionReport])
         {
             templates.insert(
                 kind,

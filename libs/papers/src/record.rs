@@ -65,6 +65,11 @@ impl Values {
         }
     }
 
+    /// True if the value is set, and has neither an English nor a Russian text.
+    pub(crate) fn is_untranslated(&self, name: &str) -> bool {
+        matches!(self.0.get(name), Some(TemplateValue::Known(text)) if text.en.is_empty() && text.ru.is_empty())
+    }
+
     pub(crate) fn insert(&mut self, name: &str, value: TemplateValue) {
         self.0.insert(name.to_owned(), value);
     }

@@ -57,7 +57,18 @@ pub(crate) enum TemplateBlock {
     Photographs(Text),
     /// Labelled values at the right, with room for the seal.
     Signature(Vec<Field>),
+    /// Parties beside each other, each with room for its seal.
+    Seals(Vec<Field>),
+    Clauses(Clauses),
     NewPage,
+}
+
+/// A long text under a heading. Each of its lines is a paragraph, followed by its translation.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Clauses {
+    pub(crate) heading: Text,
+    pub(crate) text: Text,
 }
 
 /// A labelled value, or a column of a table.
@@ -124,7 +135,8 @@ impl TemplateBlock {
             | Self::Paragraph(text)
             | Self::Warning(text)
             | Self::Photographs(text) => vec![text],
-            Self::Fields(fields) | Self::Signature(fields) => fields
+            Self::Clauses(clauses) => vec![&clauses.heading, &clauses.text],
+            Self::Fields(fields) | Self::Signature(fields) | Self::Seals(fields) => fields
                 .iter()
                 .flat_map(Field::texts_with_placeholders)
                 .collect(),

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use aws_lc_rs::digest::{SHA256, digest};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{self, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -93,6 +94,23 @@ impl Text {
 
     pub(crate) fn is_empty(&self) -> bool {
         self.zh.trim().is_empty()
+    }
+
+    /// The lines of the Chinese, each with the line of the same number in the other languages.
+    pub(crate) fn split_lines(&self) -> impl Iterator<Item = Self> {
+        let (mut english, mut russian) = (self.en.lines(), self.ru.lines());
+        self.zh.lines().map(move |chinese| Self {
+            zh: chinese.to_owned(),
+            en: english.next().unwrap_or_default().to_owned(),
+            ru: russian.next().unwrap_or_default().to_owned(),
+        })
+    }
+
+    /// Twelve hexadecimal digits that change with the text in any language.
+    pub(crate) fn checksum(&self) -> String {
+        let languages = [&*self.zh, &*self.en, &*self.ru].join("\0");
+        let hash = digest(&SHA256, languages.as_bytes());
+        hex::encode_upper(&hash.as_ref()[..6])
     }
 
     /// The text in the second language; `None` if it is the same as the Chinese.

@@ -98,6 +98,12 @@ impl SheetWriter<'_> {
                     self.row_height = ROOM_FOR_SEAL_POINTS;
                     self.write_fields(fields)?;
                 }
+                DocumentPart::Seals(parties) => {
+                    for party in parties.chunks(1) {
+                        self.row_height = 2.0 * ROOM_FOR_SEAL_POINTS;
+                        self.write_fields(party)?;
+                    }
+                }
                 DocumentPart::Table(table) => self.write_table(table, table_count == 1)?,
                 DocumentPart::Photographs(_) | DocumentPart::NewPage => {}
             }

@@ -68,10 +68,12 @@ addresses! {
 addresses! {
     Company = "/console/company";
     CompanyCode = "/console/company/code";
+    CompanyClauses = "/console/company/clauses";
     NextNumbers = "/console/company/numbers";
     Contracts = "/console/contracts";
     NewContract = "/console/contracts/new";
     Contract(contract) = "/console/contracts/{contract}";
+    ContractClauses(contract) = "/console/contracts/{contract}/clauses";
     Import = "/console/import";
     Cars = "/console/cars";
     NextSteps = "/console/next-steps";

@@ -30,8 +30,8 @@ const LOCAL_HOSTS: [&str; 3] = ["://127.", "://localhost", "://[::1]"];
 
 /// Maximum size of a form without a file, in bytes.
 const MAX_FORM_BYTES: usize = 64 << 10;
-/// The same for the form that has a row for each of 200 cars.
-const MAX_GRID_BYTES: usize = 2 << 20;
+/// The same for a form that has a row for each of 200 cars, or the clauses of a contract.
+const MAX_LONG_FORM_BYTES: usize = 2 << 20;
 
 /// The language in the cookie, or else the one in `Accept-Language`.
 pub(crate) fn preferred_language(headers: &HeaderMap) -> Language {
@@ -171,8 +171,8 @@ impl BrowserRequest {
     pub(crate) async fn read_form(&mut self, body: Body) -> bool {
         let is_grid = [address::CarDetails::ROUTE, address::PaperReports::ROUTE]
             .contains(&self.path.as_str());
-        let limit = if is_grid {
-            MAX_GRID_BYTES
+        let limit = if is_grid || self.path.ends_with("/clauses") {
+            MAX_LONG_FORM_BYTES
         } else {
             MAX_FORM_BYTES
         };

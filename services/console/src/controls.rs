@@ -33,6 +33,8 @@ pub(crate) enum Input {
     Text,
     /// A text that needs the whole width of the form.
     Sentence,
+    /// A text of several lines.
+    Paragraphs,
     /// A VIN or another number that is written in capitals.
     Code,
     Date,
@@ -232,6 +234,7 @@ impl Control {
             Input::Select
             | Input::Text
             | Input::Sentence
+            | Input::Paragraphs
             | Input::File
             | Input::Login
             | Input::Password
@@ -269,7 +272,7 @@ impl Control {
     /// Makes the control and its stored value fit, because a browser would change or drop a value that does not.
     fn fit_stored_value(&mut self) {
         let stored = self.value().replace(['\r', '\n'], " ").trim().to_owned();
-        if stored.is_empty() || self.input == Input::Checkboxes {
+        if stored.is_empty() || matches!(self.input, Input::Checkboxes | Input::Paragraphs) {
             return;
         }
 

@@ -21,7 +21,7 @@ on_own_installation!(
 
 impl Office {
     /// The cells of a workbook, as texts.
-    async fn read_workbook(&self, path: &str) -> Vec<String> {
+    pub(super) async fn read_workbook(&self, path: &str) -> Vec<String> {
         let file = self.download(path, "spreadsheetml").await;
         let sheet = Xlsx::new(Cursor::new(file))
             .unwrap()

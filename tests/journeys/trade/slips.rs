@@ -39,7 +39,7 @@ impl Office {
     }
 
     /// Returns the result for the car, which may be a refusal.
-    async fn try_to_move(&self, id: &str, contract: &str, price: &str) -> Value {
+    pub(super) async fn try_to_move(&self, id: &str, contract: &str, price: &str) -> Value {
         let request = json!({ "contractId": contract, "cars": [{ "caseId": id, "price": price }], "revokeCertificate": true });
         self.post_as(CLERK, "/v1/cars:batchMove", request).await["results"][0].take()
     }

@@ -10,6 +10,8 @@ violation-too-short = The text is too short. Write more; the fewest characters a
 violation-too-many-bytes = The value is too large. Shorten it; the most bytes allowed: { $max }.
 violation-too-many = There are too many entries. Send at most { $max }.
 violation-wrong-count = The number of entries is { $count }. Send { $min } to { $max }.
+violation-paragraphs-differ = The number of paragraphs is { $count } here, and { $expected } in the Chinese. Write each paragraph on one line, or leave this translation empty.
+violation-paragraph-too-long = A paragraph has more than { $max } characters. Split it into several lines.
 violation-limit-reached = With those on record, there would be more than the { $max } that are allowed.
 
 ## Numbers

@@ -10,6 +10,8 @@ violation-too-short = Текст слишком короткий. Дополни
 violation-too-many-bytes = Значение слишком велико. Сократите его; наибольший размер в байтах: { $max }.
 violation-too-many = Слишком много записей. Отправьте не более { $max }.
 violation-wrong-count = Число записей: { $count }. Отправьте от { $min } до { $max }.
+violation-paragraphs-differ = Число абзацев здесь: { $count }, а в китайском тексте: { $expected }. Пишите каждый абзац в одной строке или оставьте перевод пустым.
+violation-paragraph-too-long = В одном из абзацев символов больше, чем { $max }. Разбейте его на несколько строк.
 violation-limit-reached = Вместе с уже записанными их станет больше допустимого числа: { $max }.
 
 ## Numbers

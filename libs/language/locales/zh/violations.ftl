@@ -10,6 +10,8 @@ violation-too-short = 内容过短，请至少填写 { $min } 个字符。
 violation-too-many-bytes = 内容过大，请缩减至 { $max } 字节以内。
 violation-too-many = 条目过多，最多可提交 { $max } 条。
 violation-wrong-count = 现有 { $count } 条，请提交 { $min } 至 { $max } 条。
+violation-paragraphs-differ = 此处有 { $count } 段，中文有 { $expected } 段。请每段写一行，或将该译文留空。
+violation-paragraph-too-long = 有一段超过 { $max } 个字符，请分成几行。
 violation-limit-reached = 连同已有的记录，将超过 { $max } 条的上限。
 
 ## Numbers

@@ -67,7 +67,7 @@ pub struct RuleResult {
 }
 
 impl Car {
-    fn describe_findings(&self) -> Text {
+    pub(super) fn describe_findings(&self) -> Text {
         let findings: Vec<Text> = self.findings.iter().map(Text::of_finding).collect();
         Text::join(&findings, "; ")
     }

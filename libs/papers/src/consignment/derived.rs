@@ -12,6 +12,7 @@ use super::unshared::list_unshared_values;
 use super::{Car, Consignment, shipment};
 use crate::amount_in_words::amount_in_words;
 use crate::dangerous_goods::DangerousGoods;
+use crate::draft::FINDINGS;
 use crate::fill::TemplateFiller;
 use crate::kind::Kind;
 use crate::library::TemplateLibrary;
@@ -65,6 +66,12 @@ pub(super) fn build_template_input(
         }
     }
 
+    if kind == Kind::SalesContract {
+        for (row, car) in rows.iter_mut().zip(cars) {
+            row.set(FINDINGS, car.describe_findings());
+        }
+    }
+
     let mut values = Values::default();
     for name in library.shared_value_names() {
         // A value of the whole paper, such as the contract number, must be the same for all cars.
@@ -79,6 +86,7 @@ pub(super) fn build_template_input(
         };
         values.insert(name, value);
     }
+    values.0.extend(consignment.contract.0.clone());
     shipment::spread_differing_values(&mut values, &mut rows);
     // One sale can have cars of several commodity codes, which then stand in their rows.
     if values.get("shipment.commodity_code").is_none() {

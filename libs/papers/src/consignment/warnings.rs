@@ -12,7 +12,7 @@ use super::incoterms::{COSTS, DeliveryTerms};
 use super::shipment::is_container_number;
 use super::{Car, Conflict, Consignment, is_limited_to_one_licence};
 use crate::amount::decimals_of_currency;
-use crate::draft::Draft;
+use crate::draft::{Draft, FINDINGS};
 use crate::kind::Kind;
 use crate::library::TemplateLibrary;
 use crate::text::Text;
@@ -39,9 +39,17 @@ pub(super) fn find_warnings(
     if kind.is_issued_by_printing() {
         warnings.extend(describe_chinese_values(library, draft));
     }
-    // The buyer pays on this paper before any licence shows that the car may go.
-    if kind == Kind::ProformaInvoice {
+    // The buyer pays on these papers before any licence shows that the car may go.
+    if matches!(kind, Kind::ProformaInvoice | Kind::SalesContract) {
         warnings.extend(cars.iter().flat_map(|car| describe_bars(library, car)));
+    }
+
+    if consignment.contract.is_untranslated("contract.after_sales")
+        || consignment
+            .contract
+            .is_untranslated("contract.other_clauses")
+    {
+        warnings.push(library.phrase("clauses-untranslated"));
     }
 
     if let Some(batch) = consignment.batch
@@ -221,7 +229,7 @@ fn describe_chinese_values(library: &TemplateLibrary, draft: &Draft) -> Option<T
             "exporter.name_en" | "exporter.address_en" if value.is_empty() => true,
             // These have a Latin twin, or a translation that the record of a print leaves out.
             "exporter.name" | "exporter.address" | "car.engine" | "car.commodity_code"
-            | TAX_LINE => false,
+            | "car.brand" | "car.model" | FINDINGS | TAX_LINE => false,
             name => library
                 .format_for_print(name, &value.as_str().into())
                 .en

@@ -28,6 +28,8 @@ const MAX_CROWDED_HEADING_WIDTH: f32 = 36.0;
 const ROOM_BELOW_HEADING: f32 = 110.0;
 /// Free room above and below the signature. A seal is stamped over the name.
 const ROOM_FOR_SEAL: f32 = 24.0;
+/// Free lines in the box of a party, so that a seal of 42 mm fits into it.
+const LINES_FOR_SEAL: usize = 7;
 /// A paper of two pages is printed at the first of these sizes at which it needs only one.
 const REDUCED_SCALES: [f32; 2] = [0.92, 0.85];
 const PHOTOGRAPHS_IN_ROW: usize = 2;
@@ -195,7 +197,7 @@ impl<'a> PageLayout<'a> {
                     ROOM_BELOW_HEADING + PHOTOGRAPH_HEIGHT
                 }
                 [DocumentPart::Heading(_), ..] => ROOM_BELOW_HEADING,
-                closing @ [_, DocumentPart::Signature(_), ..] => {
+                closing @ [_, DocumentPart::Signature(_) | DocumentPart::Seals(_), ..] => {
                     self.measure_up_to_signature(closing)
                 }
                 _ => 0.0,
@@ -224,6 +226,9 @@ impl<'a> PageLayout<'a> {
                             + ROOM_FOR_SEAL
                             + height_of_lines(&self.wrap_signature(fields));
                     }
+                    DocumentPart::Seals(parties) => {
+                        return height + height_of_row(&self.make_row_of_seals(parties));
+                    }
                     _ => break,
                 };
         }
@@ -239,6 +244,11 @@ impl<'a> PageLayout<'a> {
             DocumentPart::Table(table) => self.draw_table(table, following),
             DocumentPart::Photographs(photographs) => self.draw_photographs(photographs),
             DocumentPart::Signature(fields) => self.draw_signature(fields),
+            DocumentPart::Seals(parties) => {
+                let row = self.make_row_of_seals(parties);
+                self.draw_row(&row, &[]);
+                self.top += PART_GAP;
+            }
             DocumentPart::NewPage => self.start_page(),
         }
     }
@@ -557,6 +567,25 @@ impl<'a> PageLayout<'a> {
         self.top += ROOM_FOR_SEAL;
         self.draw_lines(&lines, MARGIN, self.content_width(), Alignment::Right);
         self.top += ROOM_FOR_SEAL;
+    }
+
+    /// One box for each party, with its role, its name, and free room.
+    fn make_row_of_seals(&mut self, parties: &[FilledField]) -> Vec<Cell> {
+        let width = self.content_width() / parties.len() as f32;
+        let free_line = TextLine {
+            text: String::new(),
+            style: CELL,
+        };
+
+        let mut row = Vec::new();
+        for party in parties {
+            let mut cell = self.make_cell(&party.label, CELL, width);
+            cell.lines
+                .extend(self.make_cell(&party.value, CELL, width).lines);
+            cell.lines.extend(vec![free_line.clone(); LINES_FOR_SEAL]);
+            row.push(cell);
+        }
+        row
     }
 
     fn wrap_signature(&mut self, fields: &[FilledField]) -> Vec<TextLine> {

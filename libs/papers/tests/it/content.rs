@@ -89,7 +89,7 @@ fn expected_content(kind: Kind) -> (&'static [&'static str], &'static [&'static 
             &["car.vin", "BYD Song PLUS DM-i", "car.type_code"],
             &["UN 3166", "UN 38.3", "四分之一"],
         ),
-        Kind::InspectionReport => (&[], &[]),
+        Kind::SalesContract | Kind::InspectionReport => (&[], &[]),
     }
 }
 

@@ -8,6 +8,7 @@ mod content;
 mod outdated;
 mod pdf_text;
 mod prints;
+mod sales_contract;
 mod sample;
 mod templates;
 mod whole;

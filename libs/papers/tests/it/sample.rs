@@ -146,6 +146,7 @@ pub(crate) fn consignment_with(
             declared_quantity: count,
             is_cancelled: false,
         }),
+        contract: tongguan_papers::Values::default(),
         day: date!(2026 - 12 - 26),
         is_simulated: false,
     }

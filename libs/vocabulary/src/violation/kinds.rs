@@ -63,6 +63,8 @@ violation_kinds! {
     TooManyBytes "TOO_MANY_BYTES" too_many_bytes(max);
     TooMany "TOO_MANY" too_many(max);
     WrongCount "WRONG_COUNT" wrong_count(count, min, max);
+    ParagraphsDiffer "PARAGRAPHS_DIFFER" paragraphs_differ(count, expected);
+    ParagraphTooLong "PARAGRAPH_TOO_LONG" paragraph_too_long(max);
     LimitReached "LIMIT_REACHED" limit_reached(max);
 
     // Numbers

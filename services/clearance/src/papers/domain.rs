@@ -13,8 +13,10 @@ use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
 use tongguan_certificate::Digest;
 use tongguan_papers::{Draft, IssueMark, Kind, PrintOptions, PrintedValue, SecondLanguage};
+use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
+use self::values::AFTER_SALES;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
@@ -22,7 +24,7 @@ use crate::cases::domain::document::{
 use crate::trade::domain::buyer::BuyerId;
 use crate::trade::domain::entered::is_about_buyer;
 use crate::trade::domain::kept_terms::BUYER_NAME;
-use crate::trade::domain::scan::ScannedFile;
+use crate::trade::domain::scan::{PRINTED_CONTRACT_LANGUAGE, ScannedFile};
 
 const PRINT_NUMBER_DIGITS: usize = 12;
 
@@ -37,6 +39,9 @@ pub struct PrintedPaper {
     pub case_ids: Vec<Uuid>,
     /// The batch whose cars it must name exactly; `None` if it holds for its own cases.
     pub batch: Option<Uuid>,
+    /// The contract of a sales contract; `None` for other kinds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contract: Option<Uuid>,
     /// The date on the paper: the day of the first print with these values.
     pub date: Date,
     /// The values whose change makes it outdated.
@@ -77,6 +82,7 @@ impl PrintedPaper {
             kind: draft.kind.to_string(),
             case_ids,
             batch,
+            contract: None,
             date,
             values: draft.printed_values(),
             issue: None,
@@ -165,21 +171,22 @@ impl PrintedPaper {
             }
             Kind::Invoice => kind_with_its_code(DocumentKind::Invoice),
             Kind::PackingList => (DocumentKind::Other, "packing-list"),
+            Kind::SalesContract => kind_with_its_code(DocumentKind::Contract),
             _ => return None,
         };
 
         let is_letter = kind == DocumentKind::AfterSalesConfirmation;
-        let invoice_number = self
+        let own_number = self
             .issue_mark()
-            .filter(|_| kind == DocumentKind::Invoice)
+            .filter(|_| matches!(kind, DocumentKind::Invoice | DocumentKind::Contract))
             .map(|issue| issue.number);
         let vin = case.vin.as_str();
 
-        Some(Document {
+        let mut document = Document {
             id: Uuid::nil(),
             kind,
             code: code.to_owned(),
-            number: invoice_number.unwrap_or_else(|| self.number.clone()),
+            number: own_number.unwrap_or_else(|| self.number.clone()),
             issuer: self.shared_value(if is_letter {
                 "maker.name"
             } else {
@@ -217,7 +224,23 @@ impl PrintedPaper {
             attached_by: String::new(),
             replaced_by: None,
             file_name: String::new(),
-        })
+        };
+        if kind == DocumentKind::Contract {
+            self.add_contract_statements(&mut document);
+        }
+        Some(document)
+    }
+
+    /// A contract may name a car by its sales title, so it says nothing about the registered model.
+    fn add_contract_statements(&self, document: &mut Document) {
+        let signed_on = self.shared_value("contract.date").parse().ok();
+        document.issued = signed_on.and_then(PartialDate::exact).or(document.issued);
+
+        let statements = &mut document.statements;
+        statements.after_sales_terms = Some(!self.shared_value(AFTER_SALES).is_empty());
+        PRINTED_CONTRACT_LANGUAGE.clone_into(&mut statements.language);
+        statements.brand.clear();
+        statements.model.clear();
     }
 }
 

@@ -10,6 +10,7 @@ pub(crate) mod list;
 mod of_sales;
 pub(crate) mod print;
 mod records;
+mod sales_contracts;
 pub(crate) mod scans;
 
 use std::collections::BTreeSet;
@@ -41,14 +42,18 @@ pub(crate) enum PaperSelection {
     Batch(Uuid),
     /// At least one case, and none twice.
     Cases(Vec<Uuid>),
+    /// The cars that a contract has today, for its sales contract alone.
+    Contract(Uuid),
 }
 
 impl PaperSelection {
-    /// The record that says whose papers these are.
-    fn first_record(&self) -> RecordId {
+    /// The record that says whose papers these are. `None` for a contract, which only its own
+    /// tenant reads.
+    fn first_record(&self) -> Option<RecordId> {
         match self {
-            Self::Batch(id) => RecordId::Batch(*id),
-            Self::Cases(ids) => RecordId::Case(ids.first().copied().unwrap_or_default()),
+            Self::Batch(id) => Some(RecordId::Batch(*id)),
+            Self::Cases(ids) => ids.first().copied().map(RecordId::Case),
+            Self::Contract(_) => None,
         }
     }
 }
@@ -59,6 +64,8 @@ struct SelectedCases {
     caller: Caller,
     cases: Vec<Case>,
     batch: Option<Batch>,
+    /// The selected contract.
+    contract: Option<Uuid>,
 }
 
 impl SelectedCases {
@@ -114,6 +121,26 @@ pub(crate) struct Papers {
 }
 
 impl Papers {
+    /// Loads a selection for a method that only reads. An officer of an authority may read that of
+    /// another tenant.
+    async fn load_for_reading(
+        &self,
+        caller: &Caller,
+        method: &'static str,
+        selection: &PaperSelection,
+    ) -> Result<SelectedCases, Error> {
+        let caller = match selection.first_record() {
+            Some(record) => {
+                &self
+                    .callers
+                    .switch_for_reading(caller, method, record)
+                    .await?
+            }
+            None => caller,
+        };
+        self.load_selected_cases(caller, selection).await
+    }
+
     /// Loads the cases of a licence batch or of a list of ids, and checks that the caller may see them and that they can share a
     /// paper.
     async fn load_selected_cases(
@@ -121,6 +148,7 @@ impl Papers {
         caller: &Caller,
         selection: &PaperSelection,
     ) -> Result<SelectedCases, Error> {
+        let mut contract = None;
         let (batch, ids) = match selection {
             PaperSelection::Batch(id) => {
                 let batch = self.licences.get_batch(caller, *id).await?;
@@ -128,6 +156,10 @@ impl Papers {
                 (Some(batch), ids)
             }
             PaperSelection::Cases(ids) => (None, ids.clone()),
+            PaperSelection::Contract(id) => {
+                contract = Some(*id);
+                (None, self.select_cars_of_contract(caller, *id).await?)
+            }
         };
 
         let mut found = self.case_store.find_cases(&caller.tenant, &ids).await?;
@@ -155,6 +187,7 @@ impl Papers {
             caller: caller.clone(),
             cases,
             batch,
+            contract,
         })
     }
 

@@ -5,12 +5,13 @@ pub(crate) mod issuing;
 pub(crate) mod register;
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use sqlx::types::Json;
 use time::OffsetDateTime;
 use tongguan_papers::Kind;
 use tongguan_storage::{
-    self as storage, Database, Instant, Result, Tx, build_query, chunks, execute, push_list,
+    self as storage, Database, Instant, Result, Tx, build_query, chunks, execute, on, push_list,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -150,6 +151,29 @@ impl PaperStore {
             |pool| query.build_query_as().fetch_optional(pool).await
         )?;
         Ok(row.map(Into::into))
+    }
+
+    /// The cases that the issued sales contracts of a contract have had; none if it was never issued.
+    pub(crate) async fn list_cases_on_sales_contracts(
+        &self,
+        tenant: &Tenant,
+        contract: Uuid,
+    ) -> Result<Vec<Uuid>> {
+        const READ: &str = "
+            select body
+            from paper_prints
+            where tenant_id = $1 and body ->> 'contract' = $2";
+
+        let prints: Vec<Json<PrintedPaper>> = on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(tenant.as_str())
+            .bind(contract.to_string())
+            .fetch_all(pool)
+            .await)?;
+        let ids: BTreeSet<Uuid> = prints
+            .into_iter()
+            .flat_map(|print| print.0.case_ids)
+            .collect();
+        Ok(ids.into_iter().collect())
     }
 
     /// The prints that name one of these cases, with the other revisions of their papers, the newest first.

@@ -30,7 +30,12 @@ pub(crate) fn decode_list_papers_request(
     request: &pb::ListPapersRequest,
 ) -> Result<PaperSelection, Invalid> {
     let mut violations = Violations::default();
-    let selection = decode_selection(&mut violations, &request.batch_id, &request.case_ids);
+    let selection = decode_selection_or_contract(
+        &mut violations,
+        &request.batch_id,
+        &request.case_ids,
+        &request.contract_id,
+    );
     violations.finish_with(Some(selection))
 }
 
@@ -38,7 +43,13 @@ pub(crate) fn decode_print_request(
     request: &pb::PrintPaperRequest,
 ) -> Result<PrintRequest, Invalid> {
     let mut violations = Violations::default();
-    let selection = decode_selection(&mut violations, &request.batch_id, &request.case_ids);
+    let selection = decode_selection_or_contract(
+        &mut violations,
+        &request.batch_id,
+        &request.case_ids,
+        &request.contract_id,
+    );
+    check_contract_fits_kind(&mut violations, &request.contract_id, &request.kind);
     let target = decode_print_target(&mut violations, request);
 
     let language = decode_language(&mut violations, &request.language);
@@ -95,7 +106,9 @@ fn decode_print_target(
 
     let kind = Kind::from_name(&request.kind);
     violations.check(kind.is_some(), "kind", || {
-        FieldFault::not_one_of(&Kind::OF_CONSIGNMENT.map(Kind::as_str))
+        let mut names = Kind::OF_CONSIGNMENT.map(Kind::as_str).to_vec();
+        names.push(Kind::SalesContract.as_str());
+        FieldFault::not_one_of(&names)
     });
     let manufacturer = violations.optional_text("manufacturer", &request.manufacturer, 200);
 
@@ -203,6 +216,38 @@ pub(crate) fn decode_code_queries(
 
     let day = violations.optional_day("day", request.day);
     violations.finish_with(Some((queries, day)))
+}
+
+fn decode_selection_or_contract(
+    violations: &mut Violations,
+    batch_id: &str,
+    case_ids: &[String],
+    contract_id: &str,
+) -> PaperSelection {
+    if contract_id.is_empty() {
+        return decode_selection(violations, batch_id, case_ids);
+    }
+    violations.check(
+        batch_id.is_empty() && case_ids.is_empty(),
+        "contract_id",
+        || FieldFault::contradictory("must be empty if batch_id or case_ids is given"),
+    );
+    PaperSelection::Contract(decode_uuid(violations, "contract_id", contract_id))
+}
+
+/// A contract selects cars only for its sales contract, which takes no other selection.
+fn check_contract_fits_kind(violations: &mut Violations, contract_id: &str, kind: &str) {
+    if kind == Kind::SalesContract.as_str() {
+        violations.check(!contract_id.is_empty(), "contract_id", || {
+            FieldFault::required(
+                "is required, because a sales contract has all cars of its contract",
+            )
+        });
+    } else {
+        violations.check(contract_id.is_empty(), "contract_id", || {
+            FieldFault::contradictory("is only for the kind sales-contract; name a batch or cases")
+        });
+    }
 }
 
 fn decode_selection(

@@ -62,7 +62,7 @@ impl TradeHandlers {
             .add_sales(caller, std::slice::from_mut(&mut car))
             .await?;
         if car.caller_prepares {
-            self.papers.add_revision_task(caller, &mut car).await?;
+            self.papers.add_revision_task(caller, &mut car).await;
         }
         Ok(Response::new(cars::encode_car(car, true)))
     }

@@ -2,6 +2,7 @@
 //! opened and whenever it is submitted.
 
 pub mod buyer;
+pub mod clauses;
 mod document_subject;
 pub mod entered;
 pub mod kept_terms;
@@ -21,6 +22,7 @@ use tongguan_vocabulary::{Country, PartialDate, latin_and_chinese_names_of_make}
 use uuid::Uuid;
 
 pub use self::buyer::Buyer;
+use self::clauses::Clauses;
 use self::entered::EnteredValues;
 use self::kept_terms::KeptTerms;
 use self::number_series::NumberSeries;
@@ -127,13 +129,15 @@ pub struct Company {
 }
 
 impl Company {
-    /// The opaque version of its data.
-    pub fn etag(&self) -> String {
-        tongguan_certificate::Digest::of(&serde_json::to_vec(self).unwrap_or_default()).to_string()
+    /// The opaque version of its data and its clauses.
+    pub fn etag(&self, clauses: Option<&Clauses>) -> String {
+        let mut data = serde_json::to_vec(self).unwrap_or_default();
+        if let Some(clauses) = clauses {
+            data.extend(serde_json::to_vec(clauses).unwrap_or_default());
+        }
+        tongguan_certificate::Digest::of(&data).to_string()
     }
-}
 
-impl Company {
     /// The company as the exporter of a case.
     pub fn to_exporter(&self) -> Exporter {
         Exporter {

@@ -1,6 +1,7 @@
 //! SQL of companies, contracts and the terms of cars.
 
 pub(crate) mod cars;
+pub(crate) mod clauses;
 pub(crate) mod contracts;
 pub(crate) mod entered;
 pub(crate) mod follow_ups;

@@ -2,6 +2,7 @@
 
 pub(crate) mod application;
 pub(crate) mod cars;
+mod clauses;
 pub(crate) mod contracts;
 pub(crate) mod requests;
 pub(crate) mod scan_comparison;

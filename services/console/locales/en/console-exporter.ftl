@@ -542,6 +542,30 @@ exporter-task-kind-papers = Issued papers
 exporter-task-action-amend-licence = Enter an amendment of the licence
 exporter-task-action-renew-left-behind = Left behind: apply again
 exporter-task-action-revise-papers = Issue a revision
+exporter-task-action-revise-sales-contract = Issue a revision of the sales contract
+exporter-contract-print = Print the contract
+exporter-clauses-of-company = Clauses of sales contracts
+exporter-clauses-of-contract = Clauses of contract { $number }
+exporter-clauses-company-lead = These clauses are printed in every sales contract that you issue from now on. A contract that is issued keeps its clauses, until you change them on its own page.
+exporter-clauses-contract-lead = These clauses take the place of the company's, in this contract only. Empty all fields to use the company's again.
+exporter-clauses-no-lawyer = No lawyer has read our sample. Your company answers for its clauses, so have them checked before you sign.
+exporter-clauses-hint = Write one paragraph on each line. A translation needs as many paragraphs as the Chinese. If you enter no Russian, the English is printed instead.
+exporter-clauses-use-sample = Fill in the sample
+exporter-clauses-after-sales = After-sales terms
+exporter-clauses-other = Other terms
+exporter-clauses-chinese = Chinese
+exporter-clauses-english = English
+exporter-clauses-russian = Russian
+exporter-clauses-sample-after-sales =
+    The Seller supplies repair information on request, and helps the Buyer to obtain spare parts for 12 months after delivery. The Buyer pays for the parts and their freight.
+    The Buyer arranges maintenance and repair in the destination country, and deals with the users of the vehicles.
+    If a vehicle does not agree with this contract, the Buyer says so in writing within 30 days after its arrival, with proof. The Seller then pays for the repair or reduces the price.
+    The Seller tells the Buyer of every recall of these vehicles that becomes known to it.
+exporter-clauses-sample-other =
+    The Buyer pays the total price before the vehicles are shipped. The vehicles belong to the Seller until then.
+    The Seller obtains the export licence and clears the vehicles for export. Unless the terms of delivery say otherwise, the Buyer clears them for import and pays the import duties and taxes.
+    If a vehicle gets no export licence, either party may cancel its sale, and the Seller returns what was paid for it.
+    The law of the People's Republic of China governs this contract. A dispute that the parties cannot settle goes to the court at the Seller's seat.
 exporter-left-behind-lead = A licence clears customs once, and other cars have used this one. If these cars are on the same declaration, report their exit. Otherwise they start again, and keep their contract, price, documents, invoice and buyer's links.
 exporter-left-behind-confirm = The cars are still in China. Revoke their certificates for good.
 exporter-revoked-certificates = The certificates of these cars will be revoked: { $cars }.

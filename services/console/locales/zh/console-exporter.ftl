@@ -542,6 +542,30 @@ exporter-task-kind-papers = 已出具单证
 exporter-task-action-amend-licence = 录入许可证变更
 exporter-task-action-renew-left-behind = 未随行：重新申领
 exporter-task-action-revise-papers = 出具修订版
+exporter-task-action-revise-sales-contract = 出具销售合同修订版
+exporter-contract-print = 打印合同
+exporter-clauses-of-company = 销售合同条款
+exporter-clauses-of-contract = 合同 { $number } 的条款
+exporter-clauses-company-lead = 此后出具的销售合同都将印上这些条款。已出具的合同保留原条款，如需更改，请到该合同的页面修改。
+exporter-clauses-contract-lead = 这些条款仅在本合同中代替企业条款。清空全部内容即恢复使用企业条款。
+exporter-clauses-no-lawyer = 示例条款未经律师审阅。条款由贵企业负责，签约前请自行送审。
+exporter-clauses-hint = 每行写一段。译文的段数须与中文相同。未填俄文时，以英文代替。
+exporter-clauses-use-sample = 填入示例
+exporter-clauses-after-sales = 售后服务条款
+exporter-clauses-other = 其他条款
+exporter-clauses-chinese = 中文
+exporter-clauses-english = 英文
+exporter-clauses-russian = 俄文
+exporter-clauses-sample-after-sales =
+    卖方应买方要求提供维修技术资料，并在交付后 12 个月内协助买方取得零配件。零配件价款及运费由买方承担。
+    买方负责在目的国安排保养和维修，并处理车辆用户的事务。
+    车辆与本合同不符的，买方应在车辆运抵后 30 日内书面提出并附证据，由卖方承担修理费用或减少价款。
+    卖方获知上述车辆的召回信息后，应通知买方。
+exporter-clauses-sample-other =
+    买方应在车辆发运前付清合同总价。付清之前，车辆归卖方所有。
+    卖方负责申领出口许可证并办理出口报关。除成交方式另有规定外，进口清关及进口税费由买方负责。
+    车辆未能取得出口许可证的，任何一方均可取消该车的买卖，卖方退还就该车已收的款项。
+    本合同适用中华人民共和国法律。争议协商不成的，由卖方住所地法院管辖。
 exporter-left-behind-lead = 一份许可证只能报关一次，同证的其他车辆已报关。如这些车辆在同一报关单上，请补报出境；否则须重新申领，合同、单价、单证、发票和买方链接均保留。
 exporter-left-behind-confirm = 车辆仍在国内。确认撤销其证书，且不能恢复。
 exporter-revoked-certificates = 将撤销以下车辆的证书：{ $cars }。

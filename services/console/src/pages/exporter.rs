@@ -5,6 +5,7 @@ mod car_grid;
 mod car_page;
 mod car_workbook;
 mod cars;
+mod clauses;
 mod company;
 mod company_code;
 pub(super) mod contracts;
@@ -51,6 +52,10 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(contracts::create)
         .get(contracts::show_edit_form)
         .post(contracts::update)
+        .get(clauses::show_company_form)
+        .post(clauses::save_for_company)
+        .get(clauses::show_contract_form)
+        .post(clauses::save_for_contract)
         .get(contracts::show_import)
         .get(take_on::show_list_rows_to_add)
         .post(take_on::add_list_rows_to_contract)

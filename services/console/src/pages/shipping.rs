@@ -30,10 +30,10 @@ pub(super) use buyer_view::show_buyer_view;
 pub(super) use certificates::name_certificate_file;
 pub(crate) use desk::is_review_waiting;
 pub(super) use exits::read_declaration_number;
-pub(super) use issued_papers::url_to_revise;
+pub(super) use issued_papers::{link_to_due_revision, url_to_revise};
 pub(super) use licence_recorder::reports_own_steps;
 pub(super) use paper_values::build_control as build_paper_control;
-pub(super) use papers::MAX_CARS_ON_PAPER;
+pub(super) use papers::{MAX_CARS_ON_PAPER, SALES_CONTRACT, url_of_sales_contract};
 pub(super) use selection::{
     awaits_deregistration, awaits_exit, first_day_to_apply, format_car_name, format_price,
     join_car_name, model_or_name,

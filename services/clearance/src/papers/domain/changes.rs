@@ -1,10 +1,15 @@
 //! The changes that make a print outdated.
 
+use std::collections::BTreeSet;
+
 use tongguan_papers::{Change, Draft, Kind};
 use uuid::Uuid;
 
 use super::PrintedPaper;
 use super::history::{IssueHistory, IssuedPaper};
+
+/// A contract is signed before its cars are driven to the inspection and to the border.
+const MILEAGE_TOLERANCE_KM: u32 = 1_000;
 
 /// Which differences between a print and a draft count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -81,6 +86,10 @@ impl IssueHistory {
             if draft.kind == Kind::ProformaInvoice {
                 changes.retain(changes_the_offer);
             }
+            if draft.kind == Kind::SalesContract {
+                changes.retain(changes_the_agreement);
+                drop_details_of_removed_cars(&mut changes);
+            }
             if self.have_all_cars_left(print) {
                 changes.retain(|change| changes_finished_sale(draft, change));
             }
@@ -125,4 +134,34 @@ fn changes_the_offer(change: &Change) -> bool {
         Some(("proforma", _) | ("exporter", "bank")) => true,
         _ => !printed.value.is_empty(),
     }
+}
+
+/// False for the ordinary progress after a sales contract is signed: its cars are described better
+/// and driven a little, and its route is settled.
+fn changes_the_agreement(change: &Change) -> bool {
+    let printed = &change.printed;
+    match printed.name.split_once('.') {
+        Some(("car", "vin" | "price" | "findings") | ("contract", _) | ("exporter", "bank")) => {
+            true
+        }
+        Some(("car", "odometer_km")) => {
+            match (printed.value.parse::<u32>(), change.current.parse()) {
+                (Ok(agreed), Ok(current)) => agreed.abs_diff(current) > MILEAGE_TOLERANCE_KM,
+                _ => true,
+            }
+        }
+        Some(("car", "brand" | "model" | "name_en")) => false,
+        _ => !printed.value.is_empty(),
+    }
+}
+
+/// A car that has left the paper is one change, that of its VIN.
+fn drop_details_of_removed_cars(changes: &mut Vec<Change>) {
+    let is_vin = |change: &Change| change.printed.name == "car.vin";
+    let removed: BTreeSet<String> = changes
+        .iter()
+        .filter(|change| is_vin(change))
+        .map(|change| change.printed.vin.clone())
+        .collect();
+    changes.retain(|change| is_vin(change) || !removed.contains(&change.printed.vin));
 }

@@ -165,6 +165,12 @@ impl IssueHistory {
             .filter(move |paper| paper.kind == kind && paper.is_live())
     }
 
+    /// The live sales contract of a contract. There is at most one.
+    pub fn find_sales_contract(&self, contract: Uuid) -> Option<&IssuedPaper> {
+        self.live_papers(Kind::SalesContract)
+            .find(|paper| paper.latest.contract == Some(contract))
+    }
+
     /// True if the latest revision of a paper has the sale of this case.
     pub fn is_on(&self, paper: &IssuedPaper, id: Uuid) -> bool {
         paper.cars.contains(&self.cars.current_case(id))

@@ -103,8 +103,11 @@ impl IssueHistory {
 
         let mut number = self.find_number(draft, print);
         let earlier = if let IssueIntent::Revise(id) = intent {
-            let named = self
-                .papers_with_any(draft.kind, &print.case_ids)
+            let candidates = match print.contract {
+                Some(contract) => Vec::from_iter(self.find_sales_contract(contract)),
+                None => self.papers_with_any(draft.kind, &print.case_ids),
+            };
+            let named = candidates
                 .into_iter()
                 .find(|paper| paper.id() == id)
                 .ok_or(IssueObstacle::NotRevisable)?;
@@ -248,6 +251,10 @@ impl IssueHistory {
         number: Option<&KnownNumber>,
         print: &PrintedPaper,
     ) -> Option<&IssuedPaper> {
+        if let Some(contract) = print.contract {
+            return self.find_sales_contract(contract);
+        }
+
         let mut with_number = self
             .live_papers(kind)
             .filter(|paper| number.is_some_and(|number| number.as_str() == paper.mark.number));
@@ -379,6 +386,7 @@ mod tests {
         let consignment = Consignment {
             cars: vec![car],
             batch: None,
+            contract: tongguan_papers::Values::default(),
             day: date!(2026 - 12 - 29),
             is_simulated: false,
         };

@@ -9,9 +9,13 @@ use crate::cases::domain::case::Case;
 use crate::cases::domain::document::DocumentKind;
 use crate::cases::domain::evidence::{GatheredEvidence, VehicleEvidence};
 use crate::cases::domain::{State, after_sales_letter};
+use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::entered::{EnteredValues, PRICE, is_same_value};
 use crate::trade::domain::kept_terms::SaleTerms;
 use crate::trade::domain::{Company, Contract, TradeData};
+
+/// The name under which a sales contract prints its after-sales clauses.
+pub const AFTER_SALES: &str = "contract.after_sales";
 
 /// The kind of trade (贸易方式) of an ordinary sale.
 const GENERAL_TRADE: &str = "一般贸易";
@@ -53,6 +57,18 @@ pub fn collect_paper_values(case: &Case, trade: &TradeData, gathered: &GatheredE
     car.is_revoked = case.state == State::Invalidated;
     car.is_sale_cancelled = case.is_sale_cancelled || case.state == State::Withdrawn;
     car
+}
+
+/// Collects the values that a sales contract takes from its contract instead of its cars.
+pub fn collect_contract_values(terms: Option<&Contract>, clauses: &Clauses) -> Values {
+    let mut values = Values::default();
+    if let Some(terms) = terms {
+        add_contract_values(&mut values, terms);
+        values.set_optional("contract.departure", terms.departure);
+    }
+    values.set(AFTER_SALES, clauses.after_sales.to_printed_text());
+    values.set("contract.other_clauses", clauses.other.to_printed_text());
+    values
 }
 
 /// Describes a car under these terms. The first source that has a value wins: company, contract, inspection, registry and case,

@@ -3,20 +3,21 @@
 use std::collections::BTreeMap;
 
 use tongguan_access::Caller;
-use tongguan_papers::{Car, Consignment};
+use tongguan_papers::{Car, Consignment, Kind, Values};
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Papers;
 use crate::cases::domain::Case;
-use crate::cases::domain::evidence::GatheredEvidence;
+use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::car_history::HistoryUse;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::papers::domain::{rules, values};
+use crate::trade::domain::Contract;
 use crate::trade::domain::entered::EnteredValues;
 
 /// Most vehicles in one call of a peer.
@@ -30,6 +31,10 @@ pub(super) struct CarForPapers {
     pub(super) entered: EnteredValues,
     /// True if another exporter holds the car, so that nothing about it may be printed.
     is_withheld: bool,
+    has_findings_loaded: bool,
+    /// Its contract as it is today.
+    pub(super) contract: Option<Contract>,
+    pub(super) keeps_former_buyer: bool,
 }
 
 /// The cars for papers, by the ids of their cases.
@@ -79,8 +84,11 @@ impl Papers {
                         case,
                         gathered,
                         car: printed,
+                        keeps_former_buyer: car.trade.keeps_former_buyer(),
+                        contract: car.trade.contract,
                         entered: car.trade.entered,
                         is_withheld,
+                        has_findings_loaded: false,
                     },
                 );
             }
@@ -109,13 +117,36 @@ impl Papers {
                 .judge
                 .judge_for_declarations(tenant, &cases, today)
                 .await?;
+            for (described, judgement) in chunk.iter_mut().zip(judgements) {
+                described.car.rule_check = rules::to_rule_check(&judgement, &described.case);
+            }
+        }
+        self.add_findings(tenant, cars).await
+    }
+
+    /// Adds what was found about each car, unless that is loaded already.
+    pub(super) async fn add_findings(
+        &self,
+        tenant: &Tenant,
+        cars: &mut CarsForPapers,
+    ) -> Result<(), Error> {
+        let (withheld, mut unchecked): (Vec<_>, Vec<_>) = cars
+            .values_mut()
+            .filter(|described| !described.has_findings_loaded)
+            .partition(|described| described.is_withheld);
+        for described in withheld {
+            described.car.findings = vec![CarFinding::not_checked()];
+        }
+
+        for chunk in unchecked.chunks_mut(MAX_VINS_PER_CALL) {
+            let cases: Vec<&Case> = chunk.iter().map(|described| &described.case).collect();
             let records = self
                 .judge
                 .read_car_records(tenant, &cases, HistoryUse::Disclosure)
                 .await?;
 
-            for (described, judgement) in chunk.iter_mut().zip(judgements) {
-                described.car.rule_check = rules::to_rule_check(&judgement, &described.case);
+            for described in chunk {
+                described.has_findings_loaded = true;
 
                 // A paper must not print an outage as a finding.
                 let CarForPapers {
@@ -139,17 +170,25 @@ impl Papers {
     }
 
     /// Builds the input from which papers are drafted: the cars of the cases `ids` in that order, their licence batch, and
-    /// today's date.
-    pub(super) fn build_consignment(
+    /// today's date. `kind` is `None` for all papers of a consignment.
+    pub(super) async fn build_consignment(
         &self,
         tenant: &Tenant,
+        kind: Option<Kind>,
         cars: &CarsForPapers,
         ids: &[Uuid],
         batch: Option<&Batch>,
-    ) -> Consignment {
+    ) -> Result<Consignment, Error> {
         let chosen: Vec<&CarForPapers> = ids.iter().filter_map(|id| cars.get(id)).collect();
+        let contract = match (kind, chosen.first()) {
+            (Some(Kind::SalesContract), Some(car)) => {
+                self.read_contract_values(tenant, car).await?
+            }
+            _ => Values::default(),
+        };
 
-        Consignment {
+        Ok(Consignment {
+            contract,
             cars: chosen
                 .iter()
                 .map(|described| described.car.clone())
@@ -160,6 +199,6 @@ impl Papers {
             }),
             day: self.clock.today_in_china(),
             is_simulated: tenant.is_sandbox(),
-        }
+        })
     }
 }

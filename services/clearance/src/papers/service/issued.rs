@@ -69,7 +69,8 @@ impl Papers {
             } => {
                 let opened = self.open_print(caller, &paper_id).await?;
                 let paper = opened.paper()?;
-                let selection = selection
+                let selection = (paper.latest.contract.map(PaperSelection::Contract))
+                    .or(selection)
                     .unwrap_or_else(|| PaperSelection::Cases(opened.history.remaining_cars(paper)));
                 (
                     paper.kind,
@@ -82,9 +83,7 @@ impl Papers {
         self.ensure_may_prepare_all(&chosen)?;
 
         let draft = self.draft_for_selection(&chosen, kind).await?;
-        let history = self
-            .read_issue_history(&caller.tenant, &chosen.cases)
-            .await?;
+        let history = self.read_history_of(&chosen).await?;
         match self.issue_draft(&chosen, &draft, &history, intent).await? {
             Ok(print) => self.read_issued_paper(caller, &print).await,
             Err(obstacle) => Err(refuse_paper(&self.describe_obstacle(&chosen, &obstacle)?)),

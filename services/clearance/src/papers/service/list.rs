@@ -79,11 +79,9 @@ impl Papers {
         caller: &Caller,
         selection: &PaperSelection,
     ) -> Result<PaperList, Error> {
-        let caller = &self
-            .callers
-            .switch_for_reading(caller, "ListPapers", selection.first_record())
+        let chosen = self
+            .load_for_reading(caller, "ListPapers", selection)
             .await?;
-        let chosen = self.load_selected_cases(caller, selection).await?;
         self.build_paper_list(&chosen).await
     }
 
@@ -117,10 +115,10 @@ impl Papers {
         }
         violations.finish()?;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, selection.first_record())
-            .await?;
+        let caller = match selection.first_record() {
+            Some(record) => &self.callers.switch_to_owning_tenant(caller, record).await?,
+            None => caller,
+        };
         let chosen = self.load_selected_cases(caller, selection).await?;
         self.ensure_may_prepare_all(&chosen)?;
 
@@ -159,10 +157,19 @@ impl Papers {
         self.add_rule_checks_and_findings(tenant, &mut cars).await?;
 
         let library = self.library.get()?;
-        let consignment = self.build_consignment(tenant, &cars, &ids, chosen.batch.as_ref());
+        let only_kind = chosen.contract.map(|_| Kind::SalesContract);
+        let consignment = self
+            .build_consignment(tenant, only_kind, &cars, &ids, chosen.batch.as_ref())
+            .await?;
         let drafting = Arc::clone(&library);
-        let drafts = run_blocking(move || Ok(drafting.draft_all_papers(&consignment))).await?;
-        let history = self.read_issue_history(tenant, &chosen.cases).await?;
+        let drafts = run_blocking(move || {
+            Ok(match only_kind {
+                Some(kind) => vec![drafting.draft_paper(&consignment, kind, "")],
+                None => drafting.draft_all_papers(&consignment),
+            })
+        })
+        .await?;
+        let history = self.read_history_of(chosen).await?;
 
         let mut views = Vec::with_capacity(drafts.len());
         let mut numbers = BTreeMap::new();
@@ -222,18 +229,23 @@ impl Papers {
         cars: &mut CarsForPapers,
     ) -> Result<(), Error> {
         let (caller, kind) = (&chosen.caller, view.draft.kind);
+        let is_issued = |id: Uuid| match chosen.contract {
+            Some(contract) => history.find_sales_contract(contract).is_some(),
+            None => !history.papers_with_any(kind, &[id]).is_empty(),
+        };
         view.unissued = view
             .case_ids
             .iter()
             .copied()
-            .filter(|id| {
-                !history.cars.has_ended(*id) && history.papers_with_any(kind, &[*id]).is_empty()
-            })
+            .filter(|id| !history.cars.has_ended(*id) && !is_issued(*id))
             .collect();
 
         for paper in history.papers.iter().filter(|paper| paper.kind == kind) {
-            let has_a_car = view.case_ids.iter().any(|id| history.is_on(paper, *id));
-            if !has_a_car || !self.may_see_print(caller, &paper.latest).await? {
+            let is_listed = match chosen.contract {
+                Some(_) => paper.latest.contract == chosen.contract,
+                None => view.case_ids.iter().any(|id| history.is_on(paper, *id)),
+            };
+            if !is_listed || !self.may_see_print(caller, &paper.latest).await? {
                 continue;
             }
 
@@ -265,21 +277,29 @@ impl Papers {
         paper: &IssuedPaper,
         cars: &mut CarsForPapers,
     ) -> Result<IssuedView, Error> {
+        let mut next_cars = None;
+        if paper.is_live() {
+            next_cars = self
+                .find_cars_of_next_revision(&caller.tenant, &paper.latest)
+                .await?;
+        }
+        let ids = next_cars.as_ref().unwrap_or(&paper.cars);
+
         let mut changes = Vec::new();
         // An agent learns nothing about a later case of the sale, for which it has no mandate.
-        if paper.is_live()
-            && !paper.marks.is_erased
-            && self.may_see_cases(caller, &paper.cars).await?
-        {
+        let is_visible = paper.is_live() && self.may_see_cases(caller, ids).await?;
+        if is_visible && !paper.marks.is_erased {
             let draft = self
-                .draft_for_cases(caller, paper.kind, &paper.cars, None, cars)
+                .draft_for_cases(caller, paper.kind, ids, None, cars)
                 .await?;
             changes = history.find_reasons_to_revise(&draft, paper, Comparison::Outdating);
         }
 
         Ok(IssuedView {
             paper: self.without_hidden_revisions(caller, paper.clone()).await?,
-            remaining_cars: history.remaining_cars(paper),
+            remaining_cars: next_cars
+                .filter(|_| is_visible)
+                .unwrap_or_else(|| history.remaining_cars(paper)),
             changes,
         })
     }
@@ -297,7 +317,10 @@ impl Papers {
         };
 
         // A paper whose cars were renewed has left its batch behind.
-        let mut ids = history.cases_of(print);
+        let mut ids = self
+            .find_cars_of_next_revision(&caller.tenant, print)
+            .await?
+            .unwrap_or_else(|| history.cases_of(print));
         if ids != print.case_ids && !self.may_see_cases(caller, &ids).await? {
             return Ok(Vec::new());
         }
@@ -336,9 +359,14 @@ impl Papers {
                 .await?;
         }
         cars.append(&mut further_cars);
+        if kind == Kind::SalesContract {
+            self.add_findings(tenant, cars).await?;
+        }
 
         let library = self.library.get()?;
-        let consignment = self.build_consignment(tenant, cars, ids, batch);
+        let consignment = self
+            .build_consignment(tenant, Some(kind), cars, ids, batch)
+            .await?;
         run_blocking(move || Ok(library.draft_for_comparison(&consignment, kind))).await
     }
 }

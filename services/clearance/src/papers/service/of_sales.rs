@@ -20,7 +20,8 @@ use crate::trade::domain::buyer::BuyerId;
 use crate::trade::domain::tasks::Task;
 use crate::trade::service::views::CarView;
 
-/// An invoice comes before its packing lists, which take its number.
+/// The papers that lose a car by themselves. An invoice comes before its packing lists, which take
+/// its number.
 const ISSUED_KINDS: [Kind; 3] = [Kind::Invoice, Kind::PackingList, Kind::ProformaInvoice];
 /// How often papers are read again because they were changed meanwhile.
 const MAX_SETTLING_ATTEMPTS: usize = 3;
@@ -53,40 +54,53 @@ impl Papers {
     }
 
     /// Gives a car the task to revise its papers, if one of them needs that. A service that is down is noted in the car.
-    pub(crate) async fn add_revision_task(
+    pub(crate) async fn add_revision_task(&self, caller: &Caller, car: &mut CarView) {
+        match self.find_revision_task(caller, car).await {
+            Ok(task) => car.sale.revision_task = task,
+            Err(Error::Peer(outage)) => {
+                default_on_outage::<()>(Err(outage), "registry", &mut car.unreachable);
+            }
+            Err(error) => {
+                tracing::warn!(%error, "an issued paper could not be compared with its sale");
+            }
+        }
+    }
+
+    async fn find_revision_task(
         &self,
         caller: &Caller,
-        car: &mut CarView,
-    ) -> Result<(), Error> {
+        car: &CarView,
+    ) -> Result<Option<Task>, Error> {
         let history = self
             .read_issue_history(&caller.tenant, std::slice::from_ref(&car.case))
             .await?;
         let papers = ISSUED_KINDS
             .map(|kind| history.papers_with_any(kind, &[car.case.id]))
             .concat();
+        if papers.iter().any(|paper| history.has_ended_sale(paper)) {
+            return Ok(Some(Task::revise_papers()));
+        }
+        if !car.unreachable.is_empty() {
+            return Ok(None);
+        }
 
-        let mut is_due = papers.iter().any(|paper| history.has_ended_sale(paper));
         let mut described = CarsForPapers::new();
         for paper in papers {
-            if is_due || !car.unreachable.is_empty() {
-                break;
-            }
-            match self
+            let review = self
                 .review_paper(caller, &history, paper, &mut described)
-                .await
-            {
-                Err(Error::Peer(outage)) => {
-                    default_on_outage::<()>(Err(outage), "registry", &mut car.unreachable);
-                }
-                Err(error) => {
-                    tracing::warn!(%error, "an issued paper could not be compared with its sale");
-                }
-                Ok(review) => is_due = !review.changes.is_empty(),
+                .await?;
+            if !review.changes.is_empty() {
+                return Ok(Some(Task::revise_papers()));
             }
         }
 
-        car.sale.revision_task = is_due.then(Task::revise_papers);
-        Ok(())
+        let Some(contract) = car.trade.terms.contract else {
+            return Ok(None);
+        };
+        let is_due = self
+            .is_sales_contract_due(caller, &car.case, contract, &mut described)
+            .await?;
+        Ok(is_due.then(Task::revise_sales_contract))
     }
 
     /// Reviews papers of the register, in order.

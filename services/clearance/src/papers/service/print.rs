@@ -84,11 +84,9 @@ impl Papers {
         caller: &Caller,
         request: PrintRequest,
     ) -> Result<PaperFile, Error> {
-        let caller = &self
-            .callers
-            .switch_for_reading(caller, "PrintPaper", request.selection.first_record())
+        let chosen = self
+            .load_for_reading(caller, "PrintPaper", &request.selection)
             .await?;
-        let chosen = self.load_selected_cases(caller, &request.selection).await?;
         let tenant = &chosen.caller.tenant;
         let ids = chosen.ids();
         let language = request
@@ -104,17 +102,20 @@ impl Papers {
         };
 
         let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
-        if matches!(
-            request.target,
-            PrintTarget::Archive
-                | PrintTarget::Paper {
-                    kind: Kind::ConformityDeclaration,
-                    ..
-                }
-        ) {
-            self.add_rule_checks_and_findings(tenant, &mut cars).await?;
+        let only_kind = match request.target {
+            PrintTarget::Paper { kind, .. } => Some(kind),
+            PrintTarget::Archive => None,
+        };
+        match only_kind {
+            None | Some(Kind::ConformityDeclaration) => {
+                self.add_rule_checks_and_findings(tenant, &mut cars).await?;
+            }
+            Some(Kind::SalesContract) => self.add_findings(tenant, &mut cars).await?,
+            Some(_) => {}
         }
-        let consignment = self.build_consignment(tenant, &cars, &ids, chosen.batch.as_ref());
+        let consignment = self
+            .build_consignment(tenant, only_kind, &cars, &ids, chosen.batch.as_ref())
+            .await?;
         let library = self.library.get()?;
 
         let mut file = match request.target {
@@ -134,7 +135,7 @@ impl Papers {
                 )?;
 
                 let paper = if kind.is_issued_by_printing() {
-                    let history = self.read_issue_history(tenant, &chosen.cases).await?;
+                    let history = self.read_history_of(&chosen).await?;
                     self.choose_issue_or_draft(&chosen, &draft, &history, run)
                         .await?
                 } else {
@@ -203,7 +204,7 @@ impl Papers {
     ) -> Result<Vec<PaperToWrite>, Error> {
         let tenant = &chosen.caller.tenant;
         let ids = chosen.case_ids_of_vins(&draft.vins);
-        let history = self.read_issue_history(tenant, &chosen.cases).await?;
+        let history = self.read_history_of(chosen).await?;
         let issued = history.papers_with_any(draft.kind, &ids);
 
         let has_own_paper = match self
@@ -277,9 +278,12 @@ impl Papers {
             None => Vec::new(),
         };
 
+        let issued = match chosen.contract {
+            Some(contract) => history.find_sales_contract(contract),
+            None => history.find_paper_with_all(kind, &chosen.case_ids_of_vins(&draft.vins)),
+        };
         if (obstacle.is_some() || run.prefers_issued)
-            && let Some(paper) =
-                history.find_paper_with_all(kind, &chosen.case_ids_of_vins(&draft.vins))
+            && let Some(paper) = issued
             && self.may_read_copy(chosen, paper).await?
         {
             let copy = self.read_copy(tenant, kind, &paper.latest).await?;

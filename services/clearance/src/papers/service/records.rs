@@ -18,12 +18,14 @@ use crate::trade::domain::kept_terms::BUYER_NAME;
 
 impl Papers {
     pub(super) fn build_print(&self, chosen: &SelectedCases, draft: &Draft) -> PrintedPaper {
-        PrintedPaper::new(
+        let mut print = PrintedPaper::new(
             draft,
             chosen.case_ids_of_vins(&draft.vins),
             chosen.batch.as_ref().map(|batch| batch.id),
             self.clock.today_in_china(),
-        )
+        );
+        print.contract = chosen.contract;
+        print
     }
 
     /// Prepares the record of a print, with the ids of the buyer whom it names.
@@ -82,6 +84,21 @@ impl Papers {
             print.date = earlier.print.date;
         }
         Ok(print)
+    }
+
+    /// The prints that matter to a selection.
+    pub(super) async fn read_history_of(
+        &self,
+        chosen: &SelectedCases,
+    ) -> Result<IssueHistory, Error> {
+        let tenant = &chosen.caller.tenant;
+        match chosen.contract {
+            Some(contract) => {
+                self.read_contract_history(tenant, contract, &chosen.cases)
+                    .await
+            }
+            None => self.read_issue_history(tenant, &chosen.cases).await,
+        }
     }
 
     /// The prints of these cars, and of the cars that share an issued paper with them.

@@ -80,12 +80,19 @@ impl Papers {
             let is_attached = case
                 .current_documents()
                 .any(|attached| is_same_document(attached, &document));
-            if !is_attached && case.can_be_submitted() {
+            // An officer who returns an application may ask for the revised contract.
+            let takes_document = case.can_be_submitted()
+                || print.contract.is_some()
+                    && self
+                        .trade
+                        .is_in_returned_batch(&chosen.caller, case)
+                        .await?;
+            if !is_attached && takes_document {
                 self.trade
                     .replace_document(&chosen.caller, case, document)
                     .await?;
             }
-            if is_attached || case.can_be_submitted() {
+            if is_attached || takes_document {
                 case_ids.push(case.id);
             }
         }

@@ -16,10 +16,11 @@ use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper};
 use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber};
 use crate::trade::domain::number_series::NumberSeries;
+use crate::trade::store::clauses::copy_clauses_to_contract;
 use crate::trade::store::number_series::LockedSeries;
 use crate::trade::store::restored_numbers::SeriesKind;
 
-/// Finds an exporter's paper of one kind by its number. Packing lists share the number of their invoice.
+/// Finds an exporter's paper of one kind by its number.
 const FIND_NUMBER: &str = "
     select p.number
     from paper_prints p
@@ -29,7 +30,7 @@ const FIND_NUMBER: &str = "
     left join contracts k on k.tenant_id = t.tenant_id and k.id = t.contract_id
     where p.tenant_id = $1
       and coalesce(k.exporter, c.exporter) = $2
-      and p.body ->> 'kind' = $3 and $3 <> 'packing-list'
+      and p.body ->> 'kind' = $3
       and coalesce(p.body -> 'issue' ->> 'number', p.number) = $4
     limit 1";
 
@@ -57,7 +58,12 @@ impl PaperStore {
         storage::transaction!(self.db, Error, |tx| {
             // The lock comes first, so that two calls at once cannot put one car on two invoices.
             let mut series = LockedSeries::lock(tx, tenant, &issue.exporter, &issue.series).await?;
-            let history = lock_history(tx, tenant, &issue.cars, &new.print.case_ids).await?;
+            // The earlier revisions of a sales contract may have none of today's cars.
+            let case_ids = match new.print.contract {
+                Some(_) => issue.cars.selected(),
+                None => &new.print.case_ids,
+            };
+            let history = lock_history(tx, tenant, &issue.cars, case_ids).await?;
             if let Some(number) = &issue.based_on
                 && history
                     .papers
@@ -67,7 +73,12 @@ impl PaperStore {
                 return Ok(Err(IssueObstacle::NotRevisable));
             }
 
-            let issued = match history.plan_issue(draft, &new.print, &issue.intent) {
+            let plan = history.plan_issue(draft, &new.print, &issue.intent);
+            if let (Ok(_), Some(contract)) = (&plan, new.print.contract) {
+                copy_clauses_to_contract(tx, tenant, &issue.exporter, contract).await?;
+            }
+
+            let issued = match plan {
                 Err(obstacle) => return Ok(Err(obstacle)),
                 Ok(IssuePlan::Unchanged(paper)) => {
                     return Ok(Ok(record_reprint(tx, new, paper).await?));
@@ -91,7 +102,9 @@ impl PaperStore {
                         Some(number) => number,
                         None => KnownNumber::Own(take_untyped_number(tx, &mut series, new).await?),
                     };
-                    if let KnownNumber::Own(own) = &number {
+                    if let KnownNumber::Own(own) = &number
+                        && draft.kind != Kind::SalesContract
+                    {
                         if is_number_issued(tx, issue, own).await? {
                             return Ok(Err(IssueObstacle::NumberInUse(own.clone())));
                         }
@@ -122,6 +135,9 @@ impl PaperStore {
         kind: Kind,
         number: &str,
     ) -> Result<bool> {
+        if !kind.uses_up_its_number() {
+            return Ok(false);
+        }
         let print: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(FIND_NUMBER)
             .bind(tenant.as_str())
             .bind(exporter)
@@ -170,6 +186,9 @@ async fn lock_history(
 }
 
 async fn is_number_issued(tx: &mut Tx, issue: &NewIssue, number: &str) -> Result<bool> {
+    if !issue.draft.kind.uses_up_its_number() {
+        return Ok(false);
+    }
     let print: Option<String> = on!(&mut *tx, |c| sqlx::query_scalar(FIND_NUMBER)
         .bind(issue.new.tenant.as_str())
         .bind(&issue.exporter)
@@ -214,7 +233,7 @@ async fn mark_as_void(
         .bind(reason)
         .execute(&mut **c))?;
 
-    if paper.kind != Kind::PackingList {
+    if paper.kind.uses_up_its_number() {
         for case_id in &paper.cars {
             execute!(&mut *tx, |c| sqlx::query(FORGET_NUMBER)
                 .bind(tenant.as_str())

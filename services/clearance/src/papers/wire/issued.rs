@@ -6,7 +6,8 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 
 use super::{
-    decode_language, decode_print_number, decode_selection, encode_change, encode_ids, find_format,
+    check_contract_fits_kind, decode_language, decode_print_number, decode_selection,
+    decode_selection_or_contract, encode_change, encode_ids, find_format,
 };
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssuedPaper;
@@ -20,7 +21,13 @@ pub(crate) fn decode_issue_request(
 ) -> Result<IssueRequest, Invalid> {
     let mut violations = Violations::default();
     if request.paper_id.is_empty() {
-        let selection = decode_selection(&mut violations, &request.batch_id, &request.case_ids);
+        let selection = decode_selection_or_contract(
+            &mut violations,
+            &request.batch_id,
+            &request.case_ids,
+            &request.contract_id,
+        );
+        check_contract_fits_kind(&mut violations, &request.contract_id, &request.kind);
         let kind = decode_kind(&mut violations, &request.kind);
         return violations.finish_with(kind.map(|kind| IssueRequest::New { kind, selection }));
     }
@@ -73,7 +80,12 @@ pub(crate) fn decode_download_request(
 fn decode_kind(violations: &mut Violations, name: &str) -> Option<Kind> {
     let kind = Kind::from_name(name).filter(|kind| kind.is_issued_by_printing());
     violations.check(kind.is_some(), "kind", || {
-        FieldFault::not_one_of(&["invoice", "proforma-invoice", "packing-list"])
+        FieldFault::not_one_of(&[
+            "invoice",
+            "proforma-invoice",
+            "packing-list",
+            "sales-contract",
+        ])
     });
     kind
 }
@@ -97,6 +109,7 @@ pub(crate) fn encode_paper(paper: &IssuedPaper) -> pb::IssuedPaper {
     pb::IssuedPaper {
         paper_id: paper.id().to_owned(),
         kind: paper.kind.to_string(),
+        contract_id: text_or_empty(paper.latest.contract),
         paper_number: paper.mark.number.clone(),
         revisions,
         void_time: paper.marks.voided_at.map(wire::timestamp),

@@ -25,10 +25,9 @@ pub(super) async fn update_company_fields(
 
     repeat_on_conflict(stated_etag, || async {
         let stored = pb::Company::from(trade.get_company(caller, &stated.code).await?);
-        let merged = pb::Company {
-            code: stored.code.clone(),
-            ..update_mask::apply_paths(&stored, &stated, paths)?
-        };
+        let mut merged = update_mask::apply_paths(&stored, &stated, paths)?;
+        merged.code.clone_from(&stored.code);
+        merged.clauses = choose_clauses(merged.clauses, paths);
 
         let company = contracts::decode_company(Some(merged))?;
         let etag = choose_etag(stated_etag, &stored.etag);
@@ -55,6 +54,7 @@ pub(super) async fn update_contract_fields(
         let stored = pb::Contract::from(trade.get_contract(caller, id).await?);
         let mut merged = update_mask::apply_paths(&stored, &stated, paths)?;
         choose_etag(&stated.etag, &stored.etag).clone_into(&mut merged.etag);
+        merged.clauses = choose_clauses(merged.clauses, paths);
         if let Some(buyer) = &mut merged.buyer {
             // An absent number stays with the same buyer, and does not pass to another one.
             let number = buyer.tax_number.take();
@@ -68,6 +68,15 @@ pub(super) async fn update_contract_fields(
         trade.update_contract(caller, &update).await
     })
     .await
+}
+
+/// Absent clauses are kept, so a mask that names them needs empty ones to remove them.
+fn choose_clauses(
+    merged: Option<pb::ContractClauses>,
+    paths: &[String],
+) -> Option<pb::ContractClauses> {
+    let is_named = paths.iter().any(|path| path.starts_with("clauses"));
+    is_named.then(|| merged.unwrap_or_default())
 }
 
 /// The caller's etag, or else that of the version that was read, so that no change in between is lost.

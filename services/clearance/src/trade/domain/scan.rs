@@ -13,6 +13,10 @@ use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{Document, DocumentContent, DocumentKind, IssuerKind};
 use crate::cases::domain::evidence::InspectionEvidence;
 
+/// The language of a sales contract that we printed, whatever `Contract::language` says of the
+/// company's own.
+pub const PRINTED_CONTRACT_LANGUAGE: &str = "zh-Hans";
+
 /// An uploaded scan of a document, as its sender describes it. Texts that are not stated are empty.
 #[derive(Debug, Clone)]
 pub struct Scan {

@@ -137,6 +137,8 @@ pub enum TaskAction {
     AmendLicence,
     /// Issue the revision of a paper.
     RevisePapers,
+    /// Issue the revision of the sales contract.
+    ReviseSalesContract,
     /// State the after-sales terms in the contract.
     UpdateContract,
     /// The same for a car that was submitted without them.
@@ -226,6 +228,11 @@ impl Task {
     /// The task to revise an issued paper.
     pub fn revise_papers() -> Self {
         Self::to_do(TaskKind::Papers, TaskAction::RevisePapers)
+    }
+
+    /// The task to revise an issued sales contract.
+    pub fn revise_sales_contract() -> Self {
+        Self::to_do(TaskKind::Papers, TaskAction::ReviseSalesContract)
     }
 
     fn done(kind: TaskKind) -> Self {

@@ -13,9 +13,11 @@ use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::restored_copy::is_issuing_suspended;
 use crate::error::Error;
+use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::kept_terms::SaleTerms;
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
+use crate::trade::store::clauses::ClauseOwner;
 use crate::trade::store::contracts::ContractEffects;
 use crate::trade::store::restored_numbers::{NextNumbers, SeriesKind};
 use crate::trade::store::term_changes::TermsEdit;
@@ -24,9 +26,25 @@ const MAX_WARNINGS: usize = 20;
 /// How often an update without an etag starts again after a simultaneous one.
 const MAX_UPDATE_ATTEMPTS: usize = 5;
 
+/// The next version of a company.
+pub(crate) struct CompanyUpdate {
+    pub(crate) company: Company,
+    /// `None` keeps the stored ones.
+    pub(crate) clauses: Option<Clauses>,
+}
+
+/// A contract that is not stored yet.
+pub(crate) struct NewContract {
+    pub(crate) terms: Contract,
+    /// `None` for those of the company.
+    pub(crate) clauses: Option<Clauses>,
+}
+
 /// The next version of a contract.
 pub(crate) struct ContractUpdate {
     pub(crate) terms: Contract,
+    /// `None` keeps the stored ones.
+    pub(crate) clauses: Option<Clauses>,
     /// The version that the stored contract must have; empty for any.
     pub(crate) etag: String,
     /// `None` lets the names decide.
@@ -37,6 +55,7 @@ pub(crate) struct ContractUpdate {
 /// A company, and whether it reports its licences and exits itself.
 pub(crate) struct CompanyView {
     pub(crate) company: Company,
+    pub(crate) clauses: Option<Clauses>,
     pub(crate) reports_own_steps: bool,
     pub(crate) unconfirmed_numbers: Option<NextNumbers>,
 }
@@ -44,6 +63,8 @@ pub(crate) struct CompanyView {
 /// A contract with the number of its cars.
 pub(crate) struct ContractView {
     pub(crate) contract: Contract,
+    /// Its own clauses; always `None` in a list.
+    pub(crate) clauses: Option<Clauses>,
     pub(crate) car_count: i64,
 }
 
@@ -55,10 +76,14 @@ impl Trade {
     pub(crate) async fn save_company(
         &self,
         caller: &Caller,
-        mut company: Company,
+        update: CompanyUpdate,
         etag: &str,
         confirms_numbers: bool,
     ) -> Result<CompanyView, Error> {
+        let CompanyUpdate {
+            mut company,
+            clauses,
+        } = update;
         if !caller.has_role(Role::Operator) {
             ensure_exporter_of_record(caller, &company.code)?;
         }
@@ -89,7 +114,7 @@ impl Trade {
 
         if !self
             .store
-            .save_company(&caller.tenant, &company, etag)
+            .save_company(&caller.tenant, &company, clauses.as_ref(), etag)
             .await?
         {
             return Err(Error::ChangedMeanwhile {
@@ -163,7 +188,9 @@ impl Trade {
             unconfirmed_numbers = None;
         }
 
+        let owner = ClauseOwner::Company(&company.code);
         Ok(CompanyView {
+            clauses: self.store.find_clauses(&caller.tenant, owner).await?,
             company,
             reports_own_steps: self.reports_own_steps(&caller.tenant),
             unconfirmed_numbers,
@@ -181,8 +208,9 @@ impl Trade {
         &self,
         caller: &Caller,
         request_id: &str,
-        terms: Contract,
+        new: NewContract,
     ) -> Result<ContractView, Error> {
+        let NewContract { terms, clauses } = new;
         let company = self.read_own_company(caller).await?;
         if !terms.inspection_body.is_empty() {
             self.ensure_may_order_from(caller, &terms.inspection_body, "contract.inspection_body")
@@ -201,10 +229,11 @@ impl Trade {
         };
         let contract = self
             .store
-            .insert_contract(&idempotency, &caller.tenant, &contract)
+            .insert_contract(&idempotency, &caller.tenant, &contract, clauses.as_ref())
             .await?;
 
         Ok(ContractView {
+            clauses: self.find_own_clauses(caller, contract.id).await?,
             contract,
             car_count: 0,
         })
@@ -259,6 +288,7 @@ impl Trade {
             let ContractView {
                 contract: stored,
                 car_count,
+                ..
             } = self.get_contract(caller, terms.id).await?;
             ensure_exporter_of_record(caller, &stored.exporter)?;
             if !update.etag.is_empty() && update.etag != stored.version.to_string() {
@@ -290,11 +320,18 @@ impl Trade {
 
             if self
                 .store
-                .update_contract(&caller.tenant, &contract, edit, &effects)
+                .update_contract(
+                    &caller.tenant,
+                    &contract,
+                    update.clauses.as_ref(),
+                    edit,
+                    &effects,
+                )
                 .await?
             {
                 self.wake_worker.notify_one();
                 return Ok(ContractView {
+                    clauses: self.find_own_clauses(caller, contract.id).await?,
                     contract,
                     car_count,
                 });
@@ -365,8 +402,16 @@ impl Trade {
             .await?;
         Ok(ContractView {
             contract,
+            clauses: self.find_own_clauses(caller, id).await?,
             car_count: counts.get(&id).copied().unwrap_or_default(),
         })
+    }
+
+    async fn find_own_clauses(&self, caller: &Caller, id: Uuid) -> Result<Option<Clauses>, Error> {
+        Ok(self
+            .store
+            .find_clauses(&caller.tenant, ClauseOwner::Contract(id))
+            .await?)
     }
 
     /// Lists one page of the contracts that the caller may see, each with its number of cars.
@@ -391,6 +436,7 @@ impl Trade {
         let items = contracts
             .into_iter()
             .map(|contract| ContractView {
+                clauses: None,
                 car_count: counts.get(&contract.id).copied().unwrap_or_default(),
                 contract,
             })

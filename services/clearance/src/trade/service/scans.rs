@@ -114,7 +114,11 @@ impl Trade {
     }
 
     /// True if an officer has returned the car's application, and so expects new documents.
-    async fn is_in_returned_batch(&self, caller: &Caller, case: &Case) -> Result<bool, Error> {
+    pub(crate) async fn is_in_returned_batch(
+        &self,
+        caller: &Caller,
+        case: &Case,
+    ) -> Result<bool, Error> {
         match case
             .batch
             .filter(|_| case.state == State::Ready && case.applied_on.is_none())

@@ -11,12 +11,14 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::TradeStore;
+use super::clauses::{ClauseOwner, move_clauses, read_clauses, write_clauses};
 use super::kept_terms::write_kept_terms;
 use super::number_series::move_series;
 use super::term_changes::TermsEdit;
 use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::follow;
 use crate::error::Error;
+use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::kept_terms::KeptTerms;
 use crate::trade::domain::warning::ChangedTerm;
 use crate::trade::domain::{Company, Contract};
@@ -38,6 +40,7 @@ impl TradeStore {
         &self,
         tenant: &Tenant,
         company: &Company,
+        clauses: Option<&Clauses>,
         etag: &str,
     ) -> Result<bool> {
         const INSERT_OR_LOCK: &str = "
@@ -54,10 +57,15 @@ impl TradeStore {
                     .bind(Json(company))
                     .fetch_one(&mut **connection)
                     .await)?;
-            if !etag.is_empty() && etag != stored.etag() {
-                return Ok(stored == *company);
+            let owner = ClauseOwner::Company(&company.code);
+            let stored_clauses = read_clauses(tx, tenant, owner).await?;
+            if !etag.is_empty() && etag != stored.etag(stored_clauses.as_ref()) {
+                let keeps_clauses =
+                    clauses.is_none_or(|clauses| clauses.unless_empty() == stored_clauses.as_ref());
+                return Ok(stored == *company && keeps_clauses);
             }
 
+            write_clauses(tx, tenant, owner, clauses).await?;
             execute!(&mut *tx, |connection| sqlx::query(UPDATE)
                 .bind(tenant.as_str())
                 .bind(&company.code)
@@ -110,6 +118,7 @@ impl TradeStore {
             }
 
             move_series(tx, tenant, old_code, &company.code).await?;
+            move_clauses(tx, tenant, old_code, &company.code).await?;
             execute!(&mut *tx, |c| sqlx::query(MOVE_COMPANY)
                 .bind(tenant.as_str())
                 .bind(old_code)
@@ -152,6 +161,7 @@ impl TradeStore {
         idempotency: &IdempotentRequest,
         tenant: &Tenant,
         contract: &Contract,
+        clauses: Option<&Clauses>,
     ) -> Result<Contract, Error> {
         const INSERT: &str = "
             insert into contracts (tenant_id, id, exporter, number, version, body)
@@ -170,6 +180,7 @@ impl TradeStore {
                 .bind(contract.version as i64)
                 .bind(Json(contract))
                 .execute(&mut **c))?;
+            write_clauses(tx, tenant, ClauseOwner::Contract(contract.id), clauses).await?;
 
             idempotency.store_response(tx, contract).await?;
             Ok(contract.clone())
@@ -182,6 +193,7 @@ impl TradeStore {
         &self,
         tenant: &Tenant,
         contract: &Contract,
+        clauses: Option<&Clauses>,
         edit: &TermsEdit,
         effects: &ContractEffects,
     ) -> Result<bool, Error> {
@@ -202,6 +214,7 @@ impl TradeStore {
                 return Ok(false);
             }
 
+            write_clauses(tx, tenant, ClauseOwner::Contract(contract.id), clauses).await?;
             write_kept_terms(tx, tenant, &effects.kept).await?;
             follow::mark_for_reevaluation(tx, tenant, &effects.awaiting_exit).await?;
             for (case_id, changes) in &effects.submitted {

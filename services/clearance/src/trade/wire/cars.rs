@@ -40,7 +40,7 @@ convert_enum!(TaskAction, pb::TaskAction {
     RegisterVehicle CompleteVehicle RecordPoliceStatus RecordTransfer RequestInspection Inspect ReviewInspection StateFacts
     AttachDocuments Submit AwaitCheck Decide ResolveObstacle FormBatch ApplyForLicence EnterLicence AwaitCertificate
     ResolveSuspension EnterExit EnterDeregistration SettleExpiry ChangeTrip RenewLeftBehind RevisePapers AmendLicence
-    UpdateContract CorrectContract
+    UpdateContract CorrectContract ReviseSalesContract
 });
 
 pub(crate) fn encode_results(results: Vec<CarResult>) -> pb::CarResults {

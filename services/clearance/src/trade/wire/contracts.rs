@@ -7,23 +7,32 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
+use super::clauses::{decode_clauses, encode_clauses};
 use super::{decode_choice, decode_facts};
 use crate::cases::domain::{ExporterKind, Trip, checks};
 use crate::cases::service::Page;
 use crate::cases::wire::compliance::{CREDIT_STATE_PREFIX, MAX_APPRAISERS};
+use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::domain::{Buyer, Company, Contract};
-use crate::trade::service::contracts::{CompanyView, ContractUpdate, ContractView};
+use crate::trade::service::contracts::{
+    CompanyUpdate, CompanyView, ContractUpdate, ContractView, NewContract,
+};
 use crate::wire::{decode_request_id, decode_uuid, encode_day, text_or_empty};
 
 const PAYMENTS: [&str; 4] = ["letter_of_credit", "collection", "remittance", "other"];
 const TRANSPORT_MODES: [&str; 4] = ["sea", "rail", "road", "air"];
 
-pub(crate) fn decode_company(message: Option<pb::Company>) -> Result<Company, Invalid> {
+pub(crate) fn decode_company(message: Option<pb::Company>) -> Result<CompanyUpdate, Invalid> {
     let mut violations = Violations::default();
     let company = violations
         .required("company", message)
-        .map(|company| decode_company_fields(&mut violations, &company));
+        .map(|company| CompanyUpdate {
+            company: decode_company_fields(&mut violations, &company),
+            clauses: company
+                .clauses
+                .map(|clauses| decode_clauses(&mut violations, "company.clauses", &clauses)),
+        });
     violations.finish_with(company)
 }
 
@@ -67,7 +76,7 @@ fn decode_company_fields(violations: &mut Violations, message: &pb::Company) -> 
 impl From<CompanyView> for pb::Company {
     fn from(view: CompanyView) -> Self {
         let company = view.company;
-        let etag = company.etag();
+        let etag = company.etag(view.clauses.as_ref());
         let (unconfirmed_invoice_number, unconfirmed_proforma_number) = view
             .unconfirmed_numbers
             .map(|next| (next.invoice, next.proforma))
@@ -80,6 +89,7 @@ impl From<CompanyView> for pb::Company {
 
         Self {
             etag,
+            clauses: view.clauses.map(encode_clauses),
             code: company.code,
             name: company.name,
             kind: company.kind.into(),
@@ -109,12 +119,14 @@ fn encode_series(series: Option<&NumberSeries>) -> String {
 /// Returns the idempotency key and the terms.
 pub(crate) fn decode_create_contract(
     message: pb::CreateContractRequest,
-) -> Result<(String, Contract), Invalid> {
+) -> Result<(String, NewContract), Invalid> {
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
+    let clauses = decode_own_clauses(&mut violations, message.contract.as_ref());
     let contract = violations
         .required("contract", message.contract)
-        .and_then(|contract| decode_contract_terms(&mut violations, contract));
+        .and_then(|contract| decode_contract_terms(&mut violations, contract))
+        .map(|terms| NewContract { terms, clauses });
     Ok((request_id, violations.finish_with(contract)?))
 }
 
@@ -125,15 +137,25 @@ pub(crate) fn decode_update_contract(
     let id = decode_uuid(&mut violations, "contract_id", &message.contract_id);
     let stated = violations.required("contract", message.contract);
     let etag = text_or_empty(stated.as_ref().map(|contract| &contract.etag));
+    let clauses = decode_own_clauses(&mut violations, stated.as_ref());
 
     let contract = stated.and_then(|contract| decode_contract_terms(&mut violations, contract));
     let contract = violations.finish_with(contract)?;
     Ok(ContractUpdate {
         terms: Contract { id, ..contract },
+        clauses,
         etag,
         is_same_buyer: message.same_buyer,
         corrects_departed_cars: message.correct_departed_cars,
     })
+}
+
+fn decode_own_clauses(
+    violations: &mut Violations,
+    contract: Option<&pb::Contract>,
+) -> Option<Clauses> {
+    let clauses = contract?.clauses.as_ref()?;
+    Some(decode_clauses(violations, "contract.clauses", clauses))
 }
 
 /// Decodes the terms. The service sets id, exporter, version and time.
@@ -259,6 +281,7 @@ impl From<ContractView> for pb::Contract {
                 tax_number: contract.buyer.tax_number,
             }),
             warnings: Vec::new(),
+            clauses: view.clauses.map(encode_clauses),
             destination: contract.destination.to_string(),
             currency: contract.currency,
             incoterm: contract.incoterm,

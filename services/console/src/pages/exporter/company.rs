@@ -123,6 +123,10 @@ fn render_form(context: &PageContext, form: Form, stored_code: &str) -> Response
             address::CompanyCode,
             text!(language, "exporter-code-title"),
         ));
+        page.links.push(Link::new(
+            address::CompanyClauses,
+            text!(language, "exporter-clauses-of-company"),
+        ));
     }
     page.into_response()
 }

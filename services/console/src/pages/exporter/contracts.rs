@@ -23,6 +23,7 @@ use crate::api_date::{ApiDate, format_api_date};
 use crate::controls::{Control, Form, Input};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::home::{self, MarketNameList};
+use crate::pages::shipping::url_of_sales_contract;
 use crate::pages::{Page, PageContext, market_name_or_code, validate_id};
 use crate::texts::text;
 use crate::url_encoding::encode_query;
@@ -43,6 +44,7 @@ const CORRECT_DEPARTED: &str = "buyer:departed";
 
 struct ContractRow {
     id: String,
+    paper: Url,
     number: String,
     buyer: String,
     destination: String,
@@ -122,6 +124,7 @@ pub(super) async fn show_list(_: address::Contracts, context: PageContext) -> Pa
 
     let rows = response.contracts.iter().map(|contract| ContractRow {
         id: contract.contract_id.clone(),
+        paper: url_of_sales_contract(&contract.contract_id),
         number: contract.number.clone(),
         buyer: buyer_name(contract).to_owned(),
         destination: market_name_or_code(&markets, &contract.destination).to_owned(),
@@ -225,6 +228,8 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
     // An update replaces all terms, and programs can state some that the form does not show.
     let request: CreateContractRequest = form.to_request_over(json!({ "contract": stored }))?;
     let mut contract = request.contract.unwrap_or_default();
+    // The clauses have a form of their own.
+    contract.clauses = None;
     // An absent tax number would keep the stored one.
     contract
         .buyer
@@ -357,6 +362,10 @@ fn render_form(context: &PageContext, id: Option<&str>, form: Form, etag: &str) 
         let cars = address::Cars.with_query(&[("contract", id)]);
         page.links
             .push(Link::new(cars, text!(language, "exporter-contract-cars")));
+        page.links.push(Link::new(
+            url_of_sales_contract(id),
+            text!(language, "exporter-contract-print"),
+        ));
     }
     page.into_response()
 }

@@ -15,7 +15,7 @@ use crate::address;
 use crate::api::{ApiError, default_if_refused};
 use crate::locale::Locale;
 use crate::pages::PageContext;
-use crate::pages::shipping::url_to_revise;
+use crate::pages::shipping::{SALES_CONTRACT, url_to_revise};
 use crate::texts::text;
 
 /// Number of the latest invoices that are checked for a due revision. The register checks all.
@@ -115,21 +115,23 @@ async fn fetch_returned_batches(context: &PageContext) -> Result<Vec<LicenceBatc
 }
 
 async fn fetch_due_revisions(context: &PageContext) -> Option<Vec<Link>> {
-    let query = ListIssuedPapersRequest {
-        kind: "invoice".to_owned(),
-        page_size: REVIEWED_INVOICES,
-        with_changes: true,
-        ..Default::default()
-    };
-    let invoices = default_if_refused(context.gateway.call(&query).await)
-        .ok()?
-        .papers;
-    Some(
-        invoices
-            .iter()
-            .filter_map(|invoice| Some(Link::new(url_to_revise(invoice)?, &invoice.paper_number)))
-            .collect(),
-    )
+    let mut links = Vec::new();
+    for kind in ["invoice", SALES_CONTRACT] {
+        let query = ListIssuedPapersRequest {
+            kind: kind.to_owned(),
+            page_size: REVIEWED_INVOICES,
+            with_changes: true,
+            ..Default::default()
+        };
+        let response = default_if_refused(context.gateway.call(&query).await).ok()?;
+        links.extend(
+            response
+                .papers
+                .iter()
+                .filter_map(|paper| Some(Link::new(url_to_revise(paper)?, &paper.paper_number))),
+        );
+    }
+    Some(links)
 }
 
 /// The checklist for getting started: company, contract, first list. Empty once the exporter has cars and its

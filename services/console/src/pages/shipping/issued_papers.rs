@@ -2,11 +2,11 @@
 
 use askama::Template;
 use tongguan_api::clearance::v1::{
-    IssuePaperRequest, IssuedPaper, ListIssuedPapersRequest, VoidPaperRequest,
+    Car, IssuePaperRequest, IssuedPaper, ListIssuedPapersRequest, TaskAction, VoidPaperRequest,
 };
 
 use super::paper_rows::{label_state, link_to_revision};
-use super::papers::PaperScope;
+use super::papers::{PaperScope, SALES_CONTRACT, url_of_sales_contract};
 use super::selection::format_price;
 use crate::address::{self, Address as _, Url};
 use crate::api::refusal_error;
@@ -16,11 +16,17 @@ use crate::pages::exporter::form_page::{Link, label_choices};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
-const KINDS: [&str; 3] = ["invoice", "proforma-invoice", "packing-list"];
+const KINDS: [&str; 4] = [
+    "invoice",
+    "proforma-invoice",
+    "packing-list",
+    SALES_CONTRACT,
+];
 
 pub(super) async fn issue_paper(_: address::IssuePaper, context: PageContext) -> Page {
     let scope = PaperScope::from_request(&context)?;
-    if scope.fetch_papers(&context).await?.numbers_unconfirmed {
+    let takes_number = !matches!(scope, PaperScope::Contract(_));
+    if takes_number && scope.fetch_papers(&context).await?.numbers_unconfirmed {
         if !context.user.has_scope("clearance.submit") {
             return Err(refusal_error(
                 409,
@@ -33,12 +39,15 @@ pub(super) async fn issue_paper(_: address::IssuePaper, context: PageContext) ->
         ));
     }
 
-    let request = IssuePaperRequest {
+    let mut request = IssuePaperRequest {
         kind: context.request.field("kind").to_owned(),
         paper_id: context.request.field("paper").to_owned(),
-        case_ids: context.request.all("car").map(str::to_owned).collect(),
         ..Default::default()
     };
+    match &scope {
+        PaperScope::Contract(id) => request.contract_id.clone_from(id),
+        _ => request.case_ids = context.request.all("car").map(str::to_owned).collect(),
+    }
 
     context.post_change_without_key(&request).await?;
     Ok(redirect_to(scope.return_url_after_step("issue")))
@@ -57,8 +66,27 @@ pub(super) async fn void_paper(_: address::VoidPaper, context: PageContext) -> P
 
 /// The page on which a paper is revised; `None` if no revision is due, or none of its cars is still sold.
 pub(in crate::pages) fn url_to_revise(paper: &IssuedPaper) -> Option<Url> {
-    (!paper.changes.is_empty() && !paper.case_ids.is_empty())
-        .then(|| Url::from(address::Papers).with_cars(&paper.case_ids))
+    (!paper.changes.is_empty() && !paper.case_ids.is_empty()).then(|| {
+        match paper.contract_id.as_str() {
+            "" => Url::from(address::Papers).with_cars(&paper.case_ids),
+            contract_id => url_of_sales_contract(contract_id),
+        }
+    })
+}
+
+/// The link for a car's task to revise a paper; `None` if it has no such task.
+pub(in crate::pages) fn link_to_due_revision(car: &Car, locale: &Locale) -> Option<Link> {
+    let language = locale.language;
+    Some(match car.revision_task.as_ref()?.action() {
+        TaskAction::ReviseSalesContract => Link::new(
+            url_of_sales_contract(&car.contract_id),
+            text!(language, "exporter-task-action-revise-sales-contract"),
+        ),
+        _ => Link::new(
+            Url::from(address::Papers).with_cars([&car.case_id]),
+            text!(language, "exporter-task-action-revise-papers"),
+        ),
+    })
 }
 
 struct RegisterRow {

@@ -54,6 +54,7 @@ pub(super) async fn print_named_file(
     match scope {
         PaperScope::Batch(id) => body.batch_id.clone_from(id),
         PaperScope::Cases(ids) => body.case_ids.clone_from(ids),
+        PaperScope::Contract(id) => body.contract_id.clone_from(id),
     }
     let file = context.gateway.call(&body).await?;
 

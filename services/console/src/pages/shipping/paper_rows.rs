@@ -3,7 +3,7 @@
 use tongguan_api::clearance::v1::paper::State;
 use tongguan_api::clearance::v1::{IssuedPaper, Paper, PaperChange, PaperRevision};
 
-use super::papers::MAKERS_LETTER;
+use super::papers::{MAKERS_LETTER, SALES_CONTRACT};
 use super::selection::format_price;
 use crate::address::{self, Address as _, Url, cars_query};
 use crate::locale::Locale;
@@ -64,12 +64,10 @@ pub(super) fn list_rows(paper: &Paper, scope_query: &str, locale: &Locale) -> Ve
     let mut rows = Vec::new();
     if !paper.issued_by_printing {
         rows.push(PaperRow::for_draft(paper, scope_query, locale));
-    } else if !paper.unissued_case_ids.is_empty() {
-        rows.push(PaperRow::for_new_issue(
-            paper,
-            &paper.unissued_case_ids,
-            locale,
-        ));
+    } else if !paper.unissued_case_ids.is_empty()
+        || paper.kind == SALES_CONTRACT && paper.issued.is_empty()
+    {
+        rows.push(PaperRow::for_new_issue(paper, scope_query, locale));
     }
 
     let mut issued: Vec<&IssuedPaper> = paper.issued.iter().collect();
@@ -77,7 +75,7 @@ pub(super) fn list_rows(paper: &Paper, scope_query: &str, locale: &Locale) -> Ve
     rows.extend(
         issued
             .into_iter()
-            .filter_map(|issued| PaperRow::for_issued(paper, issued, locale)),
+            .filter_map(|issued| PaperRow::for_issued(paper, issued, scope_query, locale)),
     );
 
     if let Some(first) = rows.first_mut() {
@@ -158,8 +156,9 @@ impl PaperRow {
         row
     }
 
-    fn for_new_issue(paper: &Paper, case_ids: &[String], locale: &Locale) -> Self {
+    fn for_new_issue(paper: &Paper, scope_query: &str, locale: &Locale) -> Self {
         let language = locale.language;
+        let case_ids = &paper.unissued_case_ids;
         let mut row = Self::new(paper, locale);
         if paper.state() != State::Ready {
             return row;
@@ -169,13 +168,19 @@ impl PaperRow {
         row.action = MainAction::Issue(IssueButton {
             paper_id: String::new(),
             label: text!(language, "shipping-issue", count = case_ids.len()),
-            case_ids: case_ids.to_vec(),
+            case_ids: case_ids.clone(),
         });
-        row.files.push(link_to_preview(paper, case_ids, locale));
+        row.files
+            .push(link_to_preview(paper, case_ids, scope_query, locale));
         row
     }
 
-    fn for_issued(paper: &Paper, issued: &IssuedPaper, locale: &Locale) -> Option<Self> {
+    fn for_issued(
+        paper: &Paper,
+        issued: &IssuedPaper,
+        scope_query: &str,
+        locale: &Locale,
+    ) -> Option<Self> {
         let language = locale.language;
         let (latest, earlier) = issued.revisions.split_first()?;
         let title = locale.translate_paper_text(paper.title.as_ref());
@@ -228,14 +233,23 @@ impl PaperRow {
         if issued.changes.is_empty() {
             row.action = MainAction::Download(revision_url(issued, latest));
             row.upload = Some(ScanUpload::OfRevision(latest.print_number.clone()));
+            row.awaits_scan =
+                paper.kind == SALES_CONTRACT && latest.scanned_print_number.is_empty();
+            if row.awaits_scan {
+                (row.state, row.class) = (text!(language, "shipping-contract-to-sign"), "todo");
+            }
             // Some changes do not make a paper outdated, such as a new bank after the cars have
             // left. The clerk may still want them printed.
             row.further_issues.push(revise);
         } else {
             row.action = MainAction::Issue(revise);
             row.add_changes(&issued.changes, locale);
-            row.files
-                .push(link_to_preview(paper, &issued.case_ids, locale));
+            row.files.push(link_to_preview(
+                paper,
+                &issued.case_ids,
+                scope_query,
+                locale,
+            ));
         }
         row.further_issues
             .extend(offer_other_cars(paper, issued, locale));
@@ -420,10 +434,15 @@ pub(super) fn link_to_revision(
     Link::new(revision_url(issued, revision), label)
 }
 
-fn link_to_preview(paper: &Paper, case_ids: &[String], locale: &Locale) -> Link {
+fn link_to_preview(paper: &Paper, case_ids: &[String], scope_query: &str, locale: &Locale) -> Link {
+    let cars = if paper.kind == SALES_CONTRACT {
+        scope_query
+    } else {
+        &cars_query(case_ids)
+    };
     let url = address::PaperFile
         .with_query(&[("kind", &paper.kind), ("format", "pdf"), ("preview", "1")])
-        .with_encoded_query(&cars_query(case_ids));
+        .with_encoded_query(cars);
     Link::new(url, text!(locale.language, "shipping-paper-preview"))
 }
 

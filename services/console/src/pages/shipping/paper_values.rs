@@ -8,6 +8,7 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_language::Language;
 
+use super::papers::url_of_sales_contract;
 use crate::address::{self, Address as _, Url, cars_query};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
@@ -234,6 +235,10 @@ fn page_for_entering_value(
         (_, Some(_)) if value.form == "commodity-code" => (
             address::CommodityCodes.with_encoded_query(&selection),
             text!(language, "shipping-confirm-codes"),
+        ),
+        (_, Some(id)) if value.name == "contract.after_sales" => (
+            address::CompanyClauses.with_query(&[("next", &url_of_sales_contract(id).to_string())]),
+            text!(language, "shipping-enter-clauses"),
         ),
         (Source::Company, Some(_)) => (
             address::Company.into(),

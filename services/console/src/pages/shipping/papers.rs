@@ -34,6 +34,7 @@ pub(in crate::pages) const MAX_CARS_ON_PAPER: usize = 100;
 const MAX_FORM_BYTES: u64 = 33 << 20;
 /// The kind of the maker's letter, whose scan comes with a service outlet.
 pub(super) const MAKERS_LETTER: &str = "after-sales-confirmation";
+pub(in crate::pages) const SALES_CONTRACT: &str = "sales-contract";
 /// The papers that are written for one licence, and so make no sense for cars without a batch.
 const BATCH_PAPERS: [&str; 3] = [
     "licence-application",
@@ -45,15 +46,26 @@ const BATCH_PAPERS: [&str; 3] = [
 pub(super) enum PaperScope {
     Batch(String),
     Cases(Vec<String>),
+    /// The cars of a contract, whose only paper is the sales contract.
+    Contract(String),
+}
+
+/// The page on which the sales contract of a contract is printed.
+pub(in crate::pages) fn url_of_sales_contract(contract_id: &str) -> Url {
+    PaperScope::Contract(contract_id.to_owned()).page_url()
 }
 
 impl PaperScope {
-    /// Reads the field `batch`, or else the fields `case`.
+    /// Reads the field `batch` or `of_contract`, or else the fields `case`.
     pub(super) fn from_request(context: &PageContext) -> Result<Self, ApiError> {
         let language = context.request.language;
         let batch_id = validate_id(context.request.field("batch"))?;
         if !batch_id.is_empty() {
             return Ok(Self::Batch(batch_id.to_owned()));
+        }
+        let contract_id = validate_id(context.request.field("of_contract"))?;
+        if !contract_id.is_empty() {
+            return Ok(Self::Contract(contract_id.to_owned()));
         }
 
         let ids = selected_ids(context)?;
@@ -72,6 +84,7 @@ impl PaperScope {
         match self {
             Self::Batch(id) => format!("batch={id}"),
             Self::Cases(ids) => cars_query(ids),
+            Self::Contract(id) => format!("of_contract={id}"),
         }
     }
 
@@ -79,7 +92,9 @@ impl PaperScope {
     pub(super) fn page_url(&self) -> Url {
         match self {
             Self::Batch(id) => address::Batch(id).into(),
-            Self::Cases(_) => address::Papers.with_encoded_query(&self.to_query()),
+            Self::Cases(_) | Self::Contract(_) => {
+                address::Papers.with_encoded_query(&self.to_query())
+            }
         }
     }
 
@@ -96,6 +111,7 @@ impl PaperScope {
         match self {
             Self::Batch(id) => query.batch_id.clone_from(id),
             Self::Cases(ids) => query.case_ids.clone_from(ids),
+            Self::Contract(id) => query.contract_id.clone_from(id),
         }
         context.gateway.call(&query).await
     }
@@ -106,6 +122,8 @@ impl PaperScope {
 pub(super) struct PaperList {
     /// The query that names the cars.
     pub(super) scope: String,
+    /// Empty unless the list is that of a contract.
+    pub(super) contract_id: String,
     pub(super) rows: Vec<PaperRow>,
     /// Missing values that are entered on another page.
     pub(super) tasks: Vec<MissingValuesLink>,
@@ -201,7 +219,15 @@ impl PaperRecords {
         let scope_query = scope.to_query();
         let missing = MissingValues::new(&self.papers, &self.cars, &locale);
 
-        let inspected = self.cars.iter().filter(|car| !car.inspection_id.is_empty());
+        let contract_id = match scope {
+            PaperScope::Contract(id) => id.clone(),
+            PaperScope::Batch(_) | PaperScope::Cases(_) => String::new(),
+        };
+
+        let inspected = self
+            .cars
+            .iter()
+            .filter(|car| contract_id.is_empty() && !car.inspection_id.is_empty());
         let inspection_reports = inspected.map(|car| Link {
             url: address::InspectionPdf(&car.inspection_id).into(),
             label: car.vin.clone(),
@@ -217,6 +243,7 @@ impl PaperRecords {
             form: missing.build_form(locale.language),
             tasks: missing.tasks,
             inspection_reports: inspection_reports.collect(),
+            contract_id,
             is_unavailable: false,
         }
     }
@@ -251,10 +278,20 @@ impl PapersPage {
             layout: context.layout("cars"),
             notice: success_notice_from_query(context),
 
-            subject: records.name_cars(&locale),
+            subject: match (scope, records.cars.first()) {
+                (PaperScope::Contract(_), Some(car)) => {
+                    format!("{} · {}", car.contract_number, records.name_cars(&locale))
+                }
+                _ => records.name_cars(&locale),
+            },
             papers: records.to_list(context, scope),
-            contracts: links_to_papers_per_contract(&records.cars, &locale),
-            can_submit: awaits_decision && context.user.has_scope("clearance.submit"),
+            contracts: match scope {
+                PaperScope::Contract(_) => Vec::new(),
+                _ => links_to_papers_per_contract(&records.cars, &locale),
+            },
+            can_submit: awaits_decision
+                && !matches!(scope, PaperScope::Contract(_))
+                && context.user.has_scope("clearance.submit"),
         }
     }
 

@@ -28,9 +28,10 @@ use super::evidence::{file_response, grpc_request_with_file_timeout};
 
 /// The file that a path names.
 pub(super) enum PaperDownloadRoute<'a> {
-    /// A paper or the archive of a batch, or of the cases in the query if `batch_id` is empty.
+    /// A paper or the archive of a batch or a contract, or of the cases in the query if both ids are empty.
     Paper {
         batch_id: &'a str,
+        contract_id: &'a str,
         kind: &'a str,
         format: &'a str,
     },
@@ -51,6 +52,7 @@ impl<'a> PaperDownloadRoute<'a> {
     /// `None` if the path is not one of this module.
     pub(super) fn parse_path(path: &'a str) -> Option<Self> {
         let segments: Vec<&str> = path.strip_prefix("/v1/")?.split('/').collect();
+        let mut contract_id = "";
         let (batch_id, rest) = match segments.as_slice() {
             ["paperPrints", print_number, "file"] => return Some(Self::Scan { print_number }),
             ["paperPrints", print_number, name] => {
@@ -62,6 +64,10 @@ impl<'a> PaperDownloadRoute<'a> {
             }
             ["inspections", id, "report.pdf"] => return Some(Self::InspectionReport { id }),
             ["licenceBatches", batch_id, rest @ ..] if !batch_id.is_empty() => (*batch_id, rest),
+            ["contracts", id, rest @ ..] if !id.is_empty() => {
+                contract_id = id;
+                ("", rest)
+            }
             rest => ("", rest),
         };
 
@@ -73,6 +79,7 @@ impl<'a> PaperDownloadRoute<'a> {
         };
         Some(Self::Paper {
             batch_id,
+            contract_id,
             kind,
             format,
         })
@@ -92,11 +99,13 @@ pub(super) async fn serve_paper_download(
     failure::unwrap_or_error_response(match route {
         PaperDownloadRoute::Paper {
             batch_id,
+            contract_id,
             kind,
             format,
         } => {
             let request = pb::PrintPaperRequest {
                 batch_id: batch_id.to_owned(),
+                contract_id: contract_id.to_owned(),
                 case_ids: case_ids_in_query(parts),
                 kind: kind.to_owned(),
                 format: format.to_owned(),
@@ -252,6 +261,12 @@ fn attachment_response(file_name: &str, media_type: String, content: Bytes) -> R
 /// The OpenAPI entries of the paths.
 pub(super) fn openapi_paths() -> Vec<(String, Value)> {
     let batch = openapi_string_parameter("batchId", "path", "ID of the licence batch.");
+    let contract = openapi_string_parameter("contractId", "path", "ID of the contract.");
+    let contract_kind = openapi_string_parameter(
+        "kind",
+        "path",
+        "`sales-contract` for the PDF, or `sales-contract.xlsx` for the workbook.",
+    );
     let cases = json!({
         "name": "caseIds", "in": "query", "required": true, "schema": { "type": "array", "items": { "type": "string" } },
         "description": "IDs of at most 100 cases of one exporter.",
@@ -320,6 +335,14 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
                 "getBatchPapers",
                 "Returns all ready papers of a licence batch as a ZIP.",
                 json!([batch, language, preview, never_issue]),
+            ),
+        ),
+        (
+            "/v1/contracts/{contractId}/papers/{kind}",
+            download(
+                "getContractPaper",
+                "Returns the sales contract of a contract, as `PrintPaper` does.",
+                json!([contract, contract_kind, language, preview, never_issue]),
             ),
         ),
         (

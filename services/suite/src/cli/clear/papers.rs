@@ -178,6 +178,7 @@ impl PaperWriter {
         let (_, first_case) = cars[0];
         let has_batch = !first_case.batch_id.is_empty();
         let selection = clearance::ListPapersRequest {
+            contract_id: String::new(),
             batch_id: first_case.batch_id.clone(),
             case_ids: if has_batch {
                 Vec::new()

@@ -16,6 +16,7 @@ use crate::cases::domain::reconcile::Severity;
 use crate::cases::domain::state_chart::State;
 use crate::cases::domain::text::is_foreign_language;
 use crate::cases::domain::verdict::{RuleEffect, RuleVerdict};
+use crate::trade::domain::scan::PRINTED_CONTRACT_LANGUAGE;
 
 /// The reason that warns of a blank file. It blocks nothing, so no missing document shows it.
 const BLANK_FILE_RULE: &str = "DOC-BLANK-FILE";
@@ -345,8 +346,11 @@ fn documents_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Task
     requirements.retain(|requirement| requirement.fault != "NO_CHINESE_TRANSLATION");
     let translation = DocumentKind::ContractTranslation;
     let contract = situation.trade.contract.as_ref();
+    let has_printed_contract = (situation.case.latest_document(DocumentKind::Contract))
+        .is_some_and(|scan| scan.statements.language == PRINTED_CONTRACT_LANGUAGE);
     let lacks_translation = contract
         .is_some_and(|contract| is_foreign_language(&contract.language))
+        && !has_printed_contract
         && situation.case.latest_document(translation).is_none();
     let is_listed = requirements
         .iter()

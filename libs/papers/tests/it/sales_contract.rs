@@ -1,0 +1,90 @@
+//! The sales contract prints the company's clauses beside their translation.
+
+use tongguan_papers::{Consignment, Kind, SecondLanguage, Text};
+
+use crate::content::{draft, print_lines};
+use crate::pdf_text::contains_text;
+use crate::sample::{consignment, vin};
+
+fn contract_with(cars: usize, after_sales: Text) -> Consignment {
+    let mut consignment = Consignment {
+        batch: None,
+        ..consignment(cars)
+    };
+    consignment
+        .contract
+        .set("contract.after_sales", after_sales);
+    consignment
+}
+
+fn two_clauses(second_in_english: &str) -> Text {
+    Text::new(
+        "卖方供应配件。\n买方负责维修。",
+        &format!("The Seller supplies parts.\n{second_in_english}"),
+        "",
+    )
+}
+
+#[test]
+fn each_clause_is_followed_by_its_translation_and_both_seals_share_the_last_page() {
+    for cars in [1, 50] {
+        let contract = contract_with(cars, two_clauses("The Buyer repairs."));
+
+        let lines = print_lines(
+            &draft(&contract, Kind::SalesContract),
+            SecondLanguage::Russian,
+        );
+
+        assert!((0..cars).all(|index| contains_text(&lines, &vin(index))));
+        let position = |text: &str| lines.iter().position(|line| line.contains(text)).unwrap();
+        let order = [
+            "卖方供应配件",
+            "The Seller supplies",
+            "买方负责维修",
+            "The Buyer repairs",
+        ];
+        assert!(order.map(position).is_sorted(), "{lines:?}");
+        let closing = &lines[position("以中文为准")..position("买方（签字")];
+        assert!(contains_text(closing, "卖方（签字") && !contains_text(closing, "Стр."));
+        assert!(!contains_text(&lines, "其他条款"));
+    }
+}
+
+#[test]
+fn contract_without_after_sales_clauses_is_not_written() {
+    let contract = draft(&contract_with(1, Text::default()), Kind::SalesContract);
+
+    let missing: Vec<&str> = contract
+        .missing
+        .iter()
+        .map(|value| value.name.as_str())
+        .collect();
+    assert_eq!(missing, ["contract.after_sales"]);
+}
+
+#[test]
+fn changed_translation_outdates_the_print() {
+    let draft_with = |english| draft(&contract_with(1, two_clauses(english)), Kind::SalesContract);
+    let printed = draft_with("The Buyer repairs.").printed_values();
+
+    let changes = draft_with("The Seller repairs.").changes_since(&printed);
+
+    let names: Vec<&str> = changes
+        .iter()
+        .map(|change| change.printed.name.as_str())
+        .collect();
+    assert_eq!(names, ["contract.after_sales"]);
+}
+
+#[test]
+fn clauses_without_any_translation_get_a_warning() {
+    let contract = contract_with(1, Text::new("买方负责维修。", "", ""));
+
+    let warnings = draft(&contract, Kind::SalesContract).warnings;
+
+    assert!(
+        warnings
+            .iter()
+            .any(|warning| warning.en.contains("clauses are only in Chinese"))
+    );
+}
