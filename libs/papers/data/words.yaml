@@ -75,6 +75,10 @@ too-many-cars:
   zh: "一份许可证最多 {limit} 辆车，请减少所选车辆。"
   en: "A licence covers at most {limit} cars. Choose fewer."
   ru: "Лицензия охватывает не более {limit} автомобилей. Выберите меньше."
+contract-too-long:
+  zh: "打印的合同最多 {limit} 辆车。请将其余车辆改签到另一份合同，或使用企业自有合同。"
+  en: "A printed contract has at most {limit} cars. Move the others to another contract, or use a contract of your own."
+  ru: "В печатном контракте не более {limit} автомобилей. Перенесите остальные в другой контракт или используйте свой."
 values-differ:
   zh: "所选车辆的“{label}”不一致：{values}。请分别生成单证。"
   en: "The cars differ in “{label}”: {values}. Write a paper for each group."

@@ -28,6 +28,8 @@ use crate::record::Values;
 use crate::text::Text;
 
 const MAX_CARS_ON_LICENCE: usize = 20;
+/// The most cars that one sales contract can have.
+pub const MAX_CARS_ON_CONTRACT: usize = 200;
 
 /// One car with all that is known about it, also the values that it shares with others.
 #[derive(Debug, Clone, Default)]
@@ -238,12 +240,12 @@ impl TemplateLibrary {
         // Without cars every value is missing. The obstacle that there are no cars says enough.
         if cars.is_empty() {
             draft.missing.clear();
+            draft.warnings.clear();
         }
         draft
     }
 
-    /// The reasons why a paper cannot be printed: its batch is cancelled, it concerns no car, or it has more cars than one
-    /// licence covers.
+    /// The reasons why a paper cannot be printed: its batch is cancelled, or it has no car or too many.
     fn find_reasons_against_printing(
         &self,
         consignment: &Consignment,
@@ -267,6 +269,12 @@ impl TemplateLibrary {
             obstacles.push(self.phrase_with_arguments(
                 "too-many-cars",
                 &[("limit", MAX_CARS_ON_LICENCE.to_string().into())],
+            ));
+        }
+        if kind == Kind::SalesContract && cars.len() > MAX_CARS_ON_CONTRACT {
+            obstacles.push(self.phrase_with_arguments(
+                "contract-too-long",
+                &[("limit", MAX_CARS_ON_CONTRACT.to_string().into())],
             ));
         }
         obstacles

@@ -26,8 +26,8 @@ mod workbook;
 
 pub use archive::{ArchivedFile, write_archive};
 pub use consignment::{
-    Batch, Car, Conflict, Consignment, EditableValue, RuleCheck, RuleResult, RuleStatus,
-    is_about_shipment,
+    Batch, Car, Conflict, Consignment, EditableValue, MAX_CARS_ON_CONTRACT, RuleCheck, RuleResult,
+    RuleStatus, is_about_shipment,
 };
 pub use dangerous_goods::DangerousGoods;
 pub use draft::{Change, Draft, Format, IssueMark, MissingValue, PrintOptions, PrintedValue};

@@ -19,6 +19,8 @@ use crate::pdf_text::contains_text;
 on_own_installation!(
     contract_invoice_and_application_agree_after_a_move_and_a_cancellation,
     only_the_signed_scan_is_evidence,
+    revision_takes_the_earlier_scan_off_a_ready_car,
+    erasing_the_first_buyer_spares_the_revision_for_the_next,
     revision_is_due_for_a_new_price_car_or_damage_but_not_for_a_short_drive,
     clauses_are_kept_when_omitted_and_stay_with_an_issued_contract,
     buyers_name_with_markup_or_a_formula_stays_text,
@@ -72,7 +74,13 @@ impl Office {
 
     async fn send_signed_contract(&self) -> Value {
         let number = text(&self.issued_contract().await["revisions"][0]["printNumber"]);
-        let scan = json!({ "sha256": self.upload(&number).await, "sealed": true });
+        self.send_as_signed_contract(&self.upload(&number).await)
+            .await
+    }
+
+    async fn send_as_signed_contract(&self, sha256: &str) -> Value {
+        let number = text(&self.issued_contract().await["revisions"][0]["printNumber"]);
+        let scan = json!({ "sha256": sha256, "sealed": true });
         self.post_as(CLERK, &format!("/v1/paperPrints/{number}:attachScan"), scan)
             .await
     }
@@ -173,7 +181,12 @@ async fn only_the_signed_scan_is_evidence(settings: Settings) {
         codes.iter().any(|code| code.contains("contract"))
     };
 
-    office.print_contract().await;
+    let path = format!("{}/sales-contract", office.contract_papers());
+    let print = office
+        .upload_bytes(office.download(&path, "pdf").await)
+        .await;
+    let refusal = office.send_as_signed_contract(&print).await;
+    assert!(refusal.to_string().contains("UNSIGNED_PRINT"), "{refusal}");
     assert!(lacks_contract().await);
 
     office.send_signed_contract().await;
@@ -186,6 +199,75 @@ async fn only_the_signed_scan_is_evidence(settings: Settings) {
     let stranger = (Role::Exporter, "91310000MA1FL0AB1X");
     let refusal = office.get_as(stranger, &office.contract_papers()).await;
     assert_eq!(refusal["code"], 5, "{refusal}");
+    office.server.stop().await;
+}
+
+async fn revision_takes_the_earlier_scan_off_a_ready_car(settings: Settings) {
+    let office = Office::open_for_contracts(settings).await;
+    let [id] = office.prepare_cars().await;
+    office.print_contract().await;
+    let first_scan = text(&office.send_signed_contract().await["print"]["scanSha256"]);
+    office.submit_and_batch(&id).await;
+
+    // The submitted car keeps the company's old name, and the contract gets the new one.
+    let renamed = json!({ "company": { "name": "新丝路汽车有限公司" }, "updateMask": "name" });
+    let old_name = office.get("/v1/company").await["name"].take();
+    office.post("/v1/company:save", renamed).await;
+    assert_eq!(office.contract_changes().await, ["exporter.name"]);
+    office
+        .post(
+            "/v1/company:save",
+            json!({ "company": { "name": old_name }, "updateMask": "name" }),
+        )
+        .await;
+
+    office.set_price(&id, "7000").await;
+    office.print_contract().await;
+
+    let car = office.car(&id).await;
+    assert_eq!(car["caseState"], "CASE_STATE_NEEDS_INFORMATION");
+    assert_eq!(
+        blocking_requirements(task(&car, "DOCUMENTS")),
+        ["sales-contract"]
+    );
+    let refusal = office.send_as_signed_contract(&first_scan).await;
+    assert!(
+        refusal.to_string().contains("SCAN_OF_OTHER_REVISION"),
+        "{refusal}"
+    );
+
+    office.send_signed_contract().await;
+    office.submit_and_batch(&id).await;
+    office.server.stop().await;
+}
+
+async fn erasing_the_first_buyer_spares_the_revision_for_the_next(settings: Settings) {
+    let office = Office::open_for_contracts(settings).await;
+    let first = office.take_on_for_invoice(&numbered_car(1)).await;
+    office.print_contract().await;
+    office.cancel_sale_as(CLERK, &first).await;
+    office
+        .edit_buyer("name", "Next LLP", json!({ "sameBuyer": false }))
+        .await;
+    office.take_on_for_invoice(&numbered_car(2)).await;
+    office.print_contract().await;
+
+    let request = json!({ "caseIds": [first] });
+    office
+        .post_as(
+            (Role::Operator, CLERK.1),
+            "/v1/cars:batchEraseBuyers",
+            request,
+        )
+        .await;
+
+    let issued = office.issued_contract().await;
+    let buyers: Vec<_> = items(&issued["revisions"])
+        .iter()
+        .map(|revision| revision["buyerName"].as_str())
+        .collect();
+    assert_eq!(buyers, [Some("Next LLP"), None]);
+    assert_contains_all(&office.print_contract().await, &["Next LLP", "Revision 1"]);
     office.server.stop().await;
 }
 
@@ -224,6 +306,10 @@ async fn revision_is_due_for_a_new_price_car_or_damage_but_not_for_a_short_drive
     office
         .post("/v1/cars:batchUpdate", json!({ "cars": [flood] }))
         .await;
+    assert_eq!(
+        refusal_of(&office.send_signed_contract().await),
+        "PAPER_OUTDATED"
+    );
     office.record_later_mileage(&car, 60_000).await;
     assert_eq!(
         office.contract_changes().await,
@@ -361,6 +447,11 @@ async fn console_offers_the_sample_and_names_a_translation_that_does_not_fit(set
     let refused = console.post(FORM, &too_long).await.text().await.unwrap();
     assert_eq!(list_invalid_fields(&refused), ["after_sales.ru"]);
     assert!(refused.contains("此处有 5 段，中文有 4 段"), "{refused}");
+
+    let only_chinese =
+        "after_sales.zh=new&shown:after_sales.zh=old&after_sales.en=old&shown:after_sales.en=old";
+    let refused = console.post(FORM, only_chinese).await.text().await.unwrap();
+    assert_eq!(list_invalid_fields(&refused), ["after_sales.en"]);
 
     assert_eq!(console.post(FORM, fields).await.status(), 303);
     let issue = format!("/console/papers/issue?{scope}");

@@ -51,9 +51,9 @@ blocks:
       heading: { zh: "其他条款", en: "Other terms", ru: "Прочие условия" }
       text: "{contract.other_clauses?}"
   - paragraph:
-      zh: "车辆出口须取得中国出口许可证。本合同经双方签字或盖章后生效。译文与中文不一致时，以中文为准。"
-      en: "The export of the vehicles is subject to a Chinese export licence. This contract takes effect when both parties have signed or sealed it. If the translation differs, the Chinese text prevails."
-      ru: "Для вывоза автомобилей нужна китайская экспортная лицензия. Контракт вступает в силу, когда обе стороны подпишут его или скрепят печатью. При расхождении с переводом преимущество имеет китайский текст."
+      zh: "车辆出口须取得中国出口许可证。本合同经双方签字或盖章后生效，并取代其此前的各版本。译文与中文不一致时，以中文为准。"
+      en: "The export of the vehicles is subject to a Chinese export licence. This contract takes effect when both parties have signed or sealed it, and then replaces its earlier versions. If the translation differs, the Chinese text prevails."
+      ru: "Для вывоза автомобилей нужна китайская экспортная лицензия. Контракт вступает в силу, когда обе стороны подпишут его или скрепят печатью, и заменяет свои прежние редакции. При расхождении с переводом преимущество имеет китайский текст."
   - seals:
       - label: { zh: "卖方（签字、盖章、日期）", en: "Seller (signature, seal, date)", ru: "Продавец (подпись, печать, дата)" }
         value: { zh: "{exporter.name}", en: "{exporter.name_en?}" }

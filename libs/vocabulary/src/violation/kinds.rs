@@ -117,6 +117,8 @@ violation_kinds! {
     DiffersFromRegistry "DIFFERS_FROM_REGISTRY" differs_from_registry();
     NotDeclarable "NOT_DECLARABLE" not_declarable();
     Unchanged "UNCHANGED" unchanged();
+    UnsignedPrint "UNSIGNED_PRINT" unsigned_print();
+    ScanOfOtherRevision "SCAN_OF_OTHER_REVISION" scan_of_other_revision();
     Unchangeable "UNCHANGEABLE" unchangeable();
     NumberTaken "NUMBER_TAKEN" number_taken();
     ContractHasCars "CONTRACT_HAS_CARS" contract_has_cars();

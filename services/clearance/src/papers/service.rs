@@ -158,7 +158,8 @@ impl Papers {
             PaperSelection::Cases(ids) => (None, ids.clone()),
             PaperSelection::Contract(id) => {
                 contract = Some(*id);
-                (None, self.select_cars_of_contract(caller, *id).await?)
+                self.trade.read_contract(caller, *id).await?;
+                (None, self.list_sold_cars(&caller.tenant, *id).await?)
             }
         };
 

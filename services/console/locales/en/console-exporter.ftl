@@ -556,6 +556,8 @@ exporter-clauses-other = Other terms
 exporter-clauses-chinese = Chinese
 exporter-clauses-english = English
 exporter-clauses-russian = Russian
+exporter-clauses-translation-unchanged = You changed the Chinese, but not this translation. Change it too, or tick the box at the end of the form.
+exporter-clauses-translations-fit = The translations that I did not change still fit the Chinese
 exporter-clauses-sample-after-sales =
     The Seller supplies repair information on request, and helps the Buyer to obtain spare parts for 12 months after delivery. The Buyer pays for the parts and their freight.
     The Buyer arranges maintenance and repair in the destination country, and deals with the users of the vehicles.

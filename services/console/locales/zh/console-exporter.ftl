@@ -556,6 +556,8 @@ exporter-clauses-other = 其他条款
 exporter-clauses-chinese = 中文
 exporter-clauses-english = 英文
 exporter-clauses-russian = 俄文
+exporter-clauses-translation-unchanged = 中文已修改，但该译文未改。请同步修改，或勾选表单末尾的确认项。
+exporter-clauses-translations-fit = 未修改的译文仍与中文一致
 exporter-clauses-sample-after-sales =
     卖方应买方要求提供维修技术资料，并在交付后 12 个月内协助买方取得零配件。零配件价款及运费由买方承担。
     买方负责在目的国安排保养和维修，并处理车辆用户的事务。

@@ -141,9 +141,11 @@ fn changes_the_offer(change: &Change) -> bool {
 fn changes_the_agreement(change: &Change) -> bool {
     let printed = &change.printed;
     match printed.name.split_once('.') {
-        Some(("car", "vin" | "price" | "findings") | ("contract", _) | ("exporter", "bank")) => {
-            true
-        }
+        Some(
+            ("car", "vin" | "price" | "findings")
+            | ("buyer" | "contract", _)
+            | ("exporter", "bank"),
+        ) => true,
         Some(("car", "odometer_km")) => {
             match (printed.value.parse::<u32>(), change.current.parse()) {
                 (Ok(agreed), Ok(current)) => agreed.abs_diff(current) > MILEAGE_TOLERANCE_KM,

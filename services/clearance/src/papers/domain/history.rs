@@ -171,6 +171,16 @@ impl IssueHistory {
             .find(|paper| paper.latest.contract == Some(contract))
     }
 
+    /// True if this file is the scan of another issue of the same sales contract than `print`.
+    pub fn is_scan_of_other_revision(&self, print: &PrintedPaper, sha256: &str) -> bool {
+        print.contract.is_some()
+            && self.prints.iter().any(|other| {
+                other.print.contract == print.contract
+                    && other.print.number != print.number
+                    && other.scan_sha256.as_deref() == Some(sha256)
+            })
+    }
+
     /// True if the latest revision of a paper has the sale of this case.
     pub fn is_on(&self, paper: &IssuedPaper, id: Uuid) -> bool {
         paper.cars.contains(&self.cars.current_case(id))

@@ -60,8 +60,16 @@ pub fn collect_paper_values(case: &Case, trade: &TradeData, gathered: &GatheredE
 }
 
 /// Collects the values that a sales contract takes from its contract instead of its cars.
-pub fn collect_contract_values(terms: Option<&Contract>, clauses: &Clauses) -> Values {
+pub fn collect_contract_values(
+    seller: Option<&Company>,
+    terms: Option<&Contract>,
+    clauses: &Clauses,
+) -> Values {
     let mut values = Values::default();
+    if let Some(seller) = seller {
+        values.set("exporter.name", seller.name.as_str());
+        values.set("exporter.code", seller.code.as_str());
+    }
     if let Some(terms) = terms {
         add_contract_values(&mut values, terms);
         values.set_optional("contract.departure", terms.departure);

@@ -7,6 +7,7 @@ use tracing::instrument;
 
 use super::print::{PaperFile, language_of_destination, refuse_paper};
 use super::{PaperSelection, Papers, SelectedCases};
+use crate::cases::domain::Case;
 use crate::cases::service::Page;
 use crate::cases::service::callers::RecordId;
 use crate::error::Error;
@@ -200,6 +201,11 @@ impl Papers {
             .case_store
             .find_cases(&caller.tenant, &print.case_ids)
             .await?;
+        // A mandate is for cars, and gives no right to their contract.
+        let is_party = |case: &Case| caller.can_see_party(&case.exporter.code);
+        if print.contract.is_some() && !cases.iter().any(is_party) {
+            return Err(not_found());
+        }
         let history = self.read_issue_history(&caller.tenant, &cases).await?;
 
         let selection = PaperSelection::Cases(history.cases_of(print));

@@ -116,7 +116,11 @@ impl Papers {
         let issue = self
             .prepare_issue(chosen, to_print, history, intent)
             .await?;
-        self.store.issue_print(&issue).await
+        let outcome = self.store.issue_print(&issue).await?;
+        if let Ok(print) = &outcome {
+            self.remove_replaced_scans(chosen, history, print).await?;
+        }
+        Ok(outcome)
     }
 
     /// Revises a paper without the cars whose sale has ended, or voids it if none remains. Its other values stay as they were issued.

@@ -161,10 +161,27 @@ impl Papers {
             .store
             .list_prints_of_cases(tenant, case_ids, None)
             .await?;
+
+        // A sales contract can go on for another buyer, without any of these cars.
+        let has_a_case =
+            |print: &PrintedPaper| print.case_ids.iter().any(|id| case_ids.contains(id));
+        let their_buyers: BTreeSet<BuyerId> = stored
+            .iter()
+            .filter(|stored| has_a_case(&stored.print))
+            .flat_map(|stored| stored.print.buyers())
+            .collect();
+        let is_to_erase = |print: &PrintedPaper| match only {
+            Some(buyer) => print.buyers().contains(&buyer),
+            None => {
+                print.contract.is_none()
+                    || has_a_case(print)
+                    || !print.buyers().is_disjoint(&their_buyers)
+            }
+        };
         let (mut prints, spared): (Vec<PrintedPaper>, Vec<_>) = stored
             .into_iter()
             .map(|stored| stored.print)
-            .partition(|print| only.is_none_or(|buyer| print.buyers().contains(&buyer)));
+            .partition(is_to_erase);
 
         // A paper that was revised for the next buyer stays in use.
         let is_superseded = |print: &PrintedPaper| {

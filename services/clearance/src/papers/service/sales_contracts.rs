@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
-use tongguan_papers::Values;
-use tongguan_vocabulary::{FieldFault, Tenant};
+use tongguan_papers::{MAX_CARS_ON_CONTRACT, Values};
+use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use super::Papers;
 use super::cars::{CarForPapers, CarsForPapers};
-use crate::cases::domain::Case;
+use super::{Papers, SelectedCases};
+use crate::cases::domain::{Case, DocumentKind, State};
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;
@@ -19,29 +19,13 @@ use crate::trade::service::MAX_CARS;
 use crate::trade::store::clauses::ClauseOwner;
 
 impl Papers {
-    /// The cars of a contract that the caller asks for.
-    pub(super) async fn select_cars_of_contract(
-        &self,
-        caller: &Caller,
-        contract: Uuid,
-    ) -> Result<Vec<Uuid>, Error> {
-        self.trade.read_contract(caller, contract).await?;
-
-        let ids = self.list_sold_cars(&caller.tenant, contract).await?;
-        if ids.len() > MAX_CARS {
-            let description =
-                format!("has more than {MAX_CARS} cars, which is the limit of a printed contract");
-            return Err(Error::invalid_field(
-                "contract_id",
-                FieldFault::limit_reached(MAX_CARS, description),
-            ));
-        }
-        Ok(ids)
-    }
-
     /// The current cases of the cars that a contract sells to today's buyer. Stops soon after it has
     /// found more than a sales contract can have.
-    async fn list_sold_cars(&self, tenant: &Tenant, contract: Uuid) -> Result<Vec<Uuid>, Error> {
+    pub(super) async fn list_sold_cars(
+        &self,
+        tenant: &Tenant,
+        contract: Uuid,
+    ) -> Result<Vec<Uuid>, Error> {
         let all_ids = self
             .trade
             .store
@@ -63,7 +47,7 @@ impl Papers {
                     .filter(|(id, car)| is_sold(**id) && !car.trade.keeps_former_buyer())
                     .map(|(id, _)| *id),
             );
-            if sold.len() > MAX_CARS {
+            if sold.len() > MAX_CARS_ON_CONTRACT {
                 break;
             }
         }
@@ -128,7 +112,35 @@ impl Papers {
                 .await?;
         }
         let terms = (!car.keeps_former_buyer).then_some(contract);
-        Ok(collect_contract_values(terms, &clauses.unwrap_or_default()))
+        let seller = store.find_company(tenant, &contract.exporter).await?;
+        Ok(collect_contract_values(
+            seller.as_ref(),
+            terms,
+            &clauses.unwrap_or_default(),
+        ))
+    }
+
+    /// Takes the scans of earlier revisions off the cars whose licence is not applied for, so that
+    /// none goes on with a contract that `latest` replaces. Repeating it completes the rest.
+    pub(super) async fn remove_replaced_scans(
+        &self,
+        chosen: &SelectedCases,
+        history: &IssueHistory,
+        latest: &PrintedPaper,
+    ) -> Result<(), Error> {
+        for case in &chosen.cases {
+            let may_change =
+                case.can_be_submitted() || case.state == State::Ready && case.applied_on.is_none();
+            if let Some(scan) = case.latest_document(DocumentKind::Contract)
+                && may_change
+                && history.is_scan_of_other_revision(latest, &scan.sha256)
+            {
+                self.trade
+                    .remove_document(&chosen.caller, case.id, scan.id)
+                    .await?;
+            }
+        }
+        Ok(())
     }
 
     /// True if this car's contract was issued, and no longer says what is on record. An agent is not

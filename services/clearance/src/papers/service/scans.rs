@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
+use tongguan_files::media::FileContent;
 use tongguan_papers::{Change, Kind};
 use tongguan_vocabulary::FieldFault;
 use tracing::instrument;
@@ -14,6 +15,7 @@ use super::list::PrintView;
 use super::{Papers, SelectedCases};
 use crate::cases::domain::document::ServiceOutlet;
 use crate::cases::service::document_files::OpenedFile;
+use crate::cases::store::document_files::content_to_column;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::trade::domain::scan::{ScannedFile, is_same_document};
@@ -55,15 +57,25 @@ impl Papers {
 
         let outlets = merge_service_outlets(print, scan.service_outlets)?;
         let exporter = chosen.exporter_code().to_owned();
-        let file = self
-            .find_scanned_file(&chosen, &exporter, &scan.sha256)
-            .await?;
+        let file = self.find_scanned_file(&chosen, print, &scan.sha256).await?;
+        if history.is_scan_of_other_revision(print, &file.sha256) {
+            return Err(Error::invalid_field(
+                "sha256",
+                FieldFault::scan_of_other_revision(
+                    "is the scan of another revision of this contract",
+                ),
+            ));
+        }
 
         let changes = self
             .find_changes_since_print(caller, print, &history, &mut CarsForPapers::new())
             .await?;
         // A finding reaches every reader without the paper, so it only marks the print as outdated.
-        if !changes.iter().all(Change::concerns_findings) {
+        // A contract is different: the buyer signs for the findings that it names.
+        if !changes
+            .iter()
+            .all(|change| change.concerns_findings() && print.contract.is_none())
+        {
             let problems = changes
                 .iter()
                 .take(MAX_NAMED_CHANGES)
@@ -141,7 +153,7 @@ impl Papers {
     async fn find_scanned_file(
         &self,
         chosen: &SelectedCases,
-        exporter: &str,
+        print: &PrintedPaper,
         sha256: &str,
     ) -> Result<ScannedFile, Error> {
         let files = self
@@ -150,11 +162,18 @@ impl Papers {
             .await?;
         let file = files
             .into_iter()
-            .find(|file| file.exporter == exporter && file.erased_at.is_none())
+            .find(|file| file.exporter == chosen.exporter_code() && file.erased_at.is_none())
             .ok_or_else(|| Error::FileNotFound {
                 sha256: sha256.to_owned(),
             })?;
 
+        // For other papers, which released programs send, the checks of the case say this.
+        if print.contract.is_some() && file.content != content_to_column(FileContent::Unread) {
+            return Err(Error::invalid_field(
+                "sha256",
+                FieldFault::unsigned_print("is blank, or is our own print without signatures"),
+            ));
+        }
         Ok(ScannedFile {
             sha256: file.sha256,
             media_type: file.media_type,

@@ -18,7 +18,8 @@ pub(crate) struct RegisterQuery<'a> {
 }
 
 impl PaperStore {
-    /// Lists issued papers, the highest number first.
+    /// Lists issued papers, the highest number first. Contract numbers follow no series, so a list
+    /// of sales contracts has the newest first.
     pub(crate) async fn list_issued_papers(
         &self,
         tenant: &Tenant,
@@ -40,6 +41,10 @@ impl PaperStore {
                           left join contracts k on k.tenant_id = t.tenant_id and k.id = t.contract_id
                           where pc.tenant_id = p.tenant_id and pc.number = p.number and coalesce(k.exporter, c.exporter) = ";
 
+        let order = match filter.kind {
+            Some(Kind::SalesContract) => "latest_id",
+            _ => NUMBER,
+        };
         let ids: Vec<String> = build_query!(
             &self.db,
             READ_IDS,
@@ -55,7 +60,7 @@ impl PaperStore {
                 }
                 if let Some(after) = filter.after {
                     query.push(format_args!(
-                        " and ({NUMBER}, number) < (select {NUMBER}, number"
+                        " and ({order}, number) < (select {order}, number"
                     ));
                     query
                         .push(" from paper_prints where number = ")
@@ -65,7 +70,7 @@ impl PaperStore {
                         .push_bind(tenant.as_str())
                         .push(")");
                 }
-                query.push(format_args!(" order by {NUMBER} desc, number desc limit "));
+                query.push(format_args!(" order by {order} desc, number desc limit "));
                 query.push_bind(i64::from(filter.limit));
             },
             |pool| query.build_query_scalar().fetch_all(pool).await

@@ -13,12 +13,15 @@ use tongguan_language::Language;
 use super::company::link_to_company;
 use super::form_page::{FormPage, Link, redirect_target_after_save};
 use crate::address::{self, safe_redirect_target};
-use crate::api::{ApiError, to_camel_case};
+use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
 use crate::page::redirect_to;
 use crate::pages::shipping::url_of_sales_contract;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
+
+/// The checkbox with which the clerk says that an unchanged translation still fits.
+const TRANSLATIONS_FIT: &str = "clauses:translations-fit";
 
 pub(super) async fn show_company_form(_: address::CompanyClauses, context: PageContext) -> Page {
     let Some(company) = context.gateway.find_company().await? else {
@@ -31,6 +34,10 @@ pub(super) async fn show_company_form(_: address::CompanyClauses, context: PageC
 pub(super) async fn save_for_company(_: address::CompanyClauses, context: PageContext) -> Page {
     let etag = context.request.field("etag");
     let (mut form, clauses) = read_form(&context)?;
+    if form.has_errors() {
+        return Ok(render_form(&context, None, form, etag));
+    }
+
     let request = SaveCompanyRequest {
         company: Some(Company {
             clauses: Some(clauses),
@@ -73,6 +80,10 @@ pub(super) async fn save_for_contract(
     let contract = fetch_contract(&context, &id).await?;
     let etag = context.request.field("etag");
     let (mut form, clauses) = read_form(&context)?;
+    if form.has_errors() {
+        return Ok(render_form(&context, Some(&contract), form, etag));
+    }
+
     let request = UpdateContractRequest {
         contract_id: contract.contract_id.clone(),
         contract: Some(Contract {
@@ -103,9 +114,37 @@ fn mask_of_clauses() -> FieldMask {
     }
 }
 
+/// Reads the form, and marks each translation that stayed as it was although its Chinese changed.
 fn read_form(context: &PageContext) -> Result<(Form, ContractClauses), ApiError> {
-    let mut form = build_form(context.request.language);
+    let language = context.request.language;
+    let confirmation = Control::checkbox(
+        TRANSLATIONS_FIT,
+        text!(language, "exporter-clauses-translations-fit"),
+    );
+    let mut form = build_form(language).section("", [confirmation]);
     form.read_submitted_fields(&context.request.fields);
+
+    let is_chinese_changed = |translation: &Control| {
+        let (part, _) = translation.name.split_once('.').unwrap_or_default();
+        form.controls()
+            .any(|control| control.name == format!("{part}.zh") && control.is_touched())
+    };
+    let forgotten: Vec<String> = form
+        .controls()
+        .filter(|control| {
+            !control.is_touched() && !control.value().is_empty() && is_chinese_changed(control)
+        })
+        .map(|control| control.name.clone())
+        .collect();
+    if form.value(TRANSLATIONS_FIT).is_empty() {
+        for name in forgotten {
+            form.add_error(
+                &name,
+                text!(language, "exporter-clauses-translation-unchanged"),
+            );
+        }
+    }
+
     let clauses = form.to_request()?;
     Ok((form, clauses))
 }
@@ -118,12 +157,7 @@ fn build_filled_form(context: &PageContext, stored: Option<ContractClauses>) -> 
     };
 
     let mut form = build_form(context.request.language);
-    let values = json!(clauses);
-    for control in form.controls_mut() {
-        let (part, language) = control.name.split_once('.').unwrap_or_default();
-        let text = values[to_camel_case(part)][language].as_str();
-        control.values = Vec::from_iter(text.map(str::to_owned));
-    }
+    form.fill_from_json(&json!(clauses));
     form
 }
 
@@ -144,21 +178,31 @@ fn sample_clauses() -> ContractClauses {
 }
 
 fn build_form(language: Language) -> Form {
-    let controls = |part: &str| {
-        [
-            ("zh", text!(language, "exporter-clauses-chinese")),
-            ("en", text!(language, "exporter-clauses-english")),
-            ("ru", text!(language, "exporter-clauses-russian")),
-        ]
-        .map(|(code, label)| Control::new(Input::Paragraphs, &format!("{part}.{code}"), label))
-    };
-
-    Form::new(language)
-        .section(
+    let languages = [
+        ("zh", text!(language, "exporter-clauses-chinese")),
+        ("en", text!(language, "exporter-clauses-english")),
+        ("ru", text!(language, "exporter-clauses-russian")),
+    ];
+    let parts = [
+        (
+            "after_sales",
             text!(language, "exporter-clauses-after-sales"),
-            controls("after_sales"),
-        )
-        .section(text!(language, "exporter-clauses-other"), controls("other"))
+        ),
+        ("other", text!(language, "exporter-clauses-other")),
+    ];
+
+    parts
+        .into_iter()
+        .fold(Form::new(language), |form, (part, title)| {
+            let controls = languages.map(|(code, name)| {
+                Control::new(
+                    Input::Paragraphs,
+                    &format!("{part}.{code}"),
+                    &format!("{title} · {name}"),
+                )
+            });
+            form.section("", controls)
+        })
 }
 
 fn render_form(

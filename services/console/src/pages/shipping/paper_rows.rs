@@ -244,6 +244,10 @@ impl PaperRow {
         } else {
             row.action = MainAction::Issue(revise);
             row.add_changes(&issued.changes, locale);
+            if paper.kind == SALES_CONTRACT && !row.scans.is_empty() {
+                row.remarks
+                    .push(text!(language, "shipping-contract-submitted-hint").to_owned());
+            }
             row.files.push(link_to_preview(
                 paper,
                 &issued.case_ids,

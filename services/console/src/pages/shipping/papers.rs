@@ -260,6 +260,8 @@ struct PapersPage {
     papers: PaperList,
     /// Links to the papers of each contract, if the cars belong to several.
     contracts: Vec<Link>,
+    /// The page of the sales contract, if this page is about chosen cars of one contract.
+    sales_contract: Option<Url>,
     /// True if some of the cars still await their decision.
     can_submit: bool,
 }
@@ -289,6 +291,9 @@ impl PapersPage {
                 PaperScope::Contract(_) => Vec::new(),
                 _ => links_to_papers_per_contract(&records.cars, &locale),
             },
+            sales_contract: (records.cars.first())
+                .filter(|car| matches!(scope, PaperScope::Cases(_)) && !car.contract_id.is_empty())
+                .map(|car| url_of_sales_contract(&car.contract_id)),
             can_submit: awaits_decision
                 && !matches!(scope, PaperScope::Contract(_))
                 && context.user.has_scope("clearance.submit"),
