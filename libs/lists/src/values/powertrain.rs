@@ -75,7 +75,7 @@ static DRIVES: LazyLock<PhraseMatcher<DriveTerm>> = LazyLock::new(|| {
         ),
         (
             DriveTerm::Powertrain("HEV"),
-            "油电|双擎|汽油电驱|锐·混动|锐混动|hev|full hybrid|self-charging|e-power|i-mmd|200h|250h|260h|300h|350h|400h|450h|500h|полный гибрид",
+            "油电|双擎|汽油电驱|锐·混动|锐混动|hev|full hybrid|self-charging|e-power|i-mmd|1.8h|2.5he|2.5hg|2.5hq|2.5hs|200h|250h|260h|300h|350h|400h|450h|500h|полный гибрид",
         ),
         (
             DriveTerm::Hybrid,

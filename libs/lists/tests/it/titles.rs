@@ -75,6 +75,11 @@ fn vague_word_leaves_the_powertrain_open_and_the_title_narrows_it() {
         ),
         ("乙车 1.8L 双擎", "混合动力", json!({ "powertrain": "HEV" })),
         (
+            "凯美瑞 2021款 2.5HG 豪华版",
+            "",
+            json!({ "powertrain": "HEV" }),
+        ),
+        (
             "乙车 纯电版",
             "新能源",
             json!({ "powertrain": "BEV", "unspecified_new_energy": null }),
