@@ -37,6 +37,7 @@ use crate::values::spelling::is_chinese;
 use crate::values::value::ColumnFormat;
 use crate::values::written::{clean_cell, is_blank_value};
 
+use self::column_guess::ColumnGuess;
 pub use self::lookup::field_of_heading;
 pub(crate) use self::lookup::{ColumnLookup, UnrecognisedHeading};
 pub(crate) use self::mixed_columns::{MixedColumn, follows_model_year};
@@ -143,6 +144,8 @@ pub(crate) struct Columns {
     pub(crate) slid: Vec<Column>,
     /// Number of cells in the line of headings.
     pub(crate) width: usize,
+    /// The guess for each column that was examined in the sample of the cars, by its position.
+    guesses: HashMap<usize, Option<ColumnGuess>>,
 }
 
 impl Columns {

@@ -1,5 +1,6 @@
 //! gRPC channels that hide where a service runs, the guard around every server, rich errors, and conversions of shared types.
 
+mod blocking;
 mod channel;
 mod codes;
 mod connector;
@@ -33,6 +34,7 @@ mod violation_details;
 mod violations;
 pub mod wire;
 
+pub use blocking::{run_blocking, run_blocking_with_permit};
 pub use channel::{
     BoxedTransport, Channel, Routes, ServiceStartup, local, remote, remote_with,
     remote_with_resolver, remote_with_tls_reload,

@@ -1,7 +1,6 @@
 //! One car against twelve rules: this crate, a hand-written closure and the `cel` interpreter, compared as ratios.
 //!
 //! Run with `cargo bench -p tongguan-rules`. All candidates answer the same rules over the same known facts in the same process.
-//! Larger engines are in `peers/`, outside the workspace: `cargo run --release --manifest-path libs/rules/peers/Cargo.toml`.
 #![expect(
     clippy::print_stdout,
     clippy::expect_used,

@@ -36,11 +36,9 @@ pub enum Error {
     File(#[from] tongguan_files::media::FileRefusal),
 }
 
-/// Runs work on pixels away from the threads that serve calls.
-async fn run_blocking<T: Send + 'static>(
-    work: impl FnOnce() -> Result<T, Error> + Send + 'static,
-) -> Result<T, Error> {
-    tokio::task::spawn_blocking(work)
-        .await
-        .map_err(|_| Error::File("the decoder failed".into()))?
+impl From<tokio::task::JoinError> for Error {
+    /// A hostile file can make a decoder panic.
+    fn from(_: tokio::task::JoinError) -> Self {
+        Self::File("the decoder failed".into())
+    }
 }

@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use image::DynamicImage;
+use tokio::task::spawn_blocking;
 use tongguan_files::media::MediaType;
 use tongguan_files::media::ofd::OfdDocument;
 use tongguan_files::pictures::{decode_scan, encode_jpeg};
 
-use crate::{Error, Job, Program, Tools, convert_heic, run_blocking};
+use crate::{Error, Job, Program, Tools, convert_heic};
 
 /// About 170 dots per inch on A4. Even a page of noise then fits into one gRPC message.
 const DISPLAY_SIDE: u32 = 2_000;
@@ -52,18 +53,18 @@ impl Tools {
 
         let draw = async {
             if media == MediaType::Ofd {
-                return Ok(PageContent::Text(
+                return Ok::<_, Error>(PageContent::Text(
                     self.extract_text(file, media, number).await?,
                 ));
             }
             let picture = self.render_page(file, media, number, DISPLAY_SIDE).await?;
-            run_blocking(move || {
+            spawn_blocking(move || {
                 Ok(PageContent::Picture(encode_jpeg(turn_right(
                     picture,
                     quarter_turns,
                 ))?))
             })
-            .await
+            .await?
         };
         Ok(Page {
             number,
@@ -118,7 +119,7 @@ impl Tools {
             }
             _ => return Err(Error::NoProgram),
         };
-        run_blocking(move || Ok(decode_scan(&picture, media, max_side)?)).await
+        spawn_blocking(move || Ok(decode_scan(&picture, media, max_side)?)).await?
     }
 
     /// The embedded text of a page; empty for a picture.
@@ -167,13 +168,13 @@ async fn read_ofd<T: Send + 'static>(
     read: impl FnOnce(&mut OfdDocument) -> Option<T> + Send + 'static,
 ) -> Result<T, Error> {
     let file = file.clone();
-    run_blocking(move || {
+    spawn_blocking(move || {
         OfdDocument::open(&file)
             .as_mut()
             .and_then(read)
             .ok_or_else(|| Error::File("the OFD is damaged".into()))
     })
-    .await
+    .await?
 }
 
 pub(crate) fn turn_right(picture: DynamicImage, quarter_turns: u32) -> DynamicImage {

@@ -4,13 +4,14 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use image::DynamicImage;
+use tokio::task::spawn_blocking;
 use tongguan_files::media::MediaType;
 
 use crate::candidates::Candidates;
 use crate::pages::turn_right;
 use crate::reading::PageReading;
 use crate::straighten::{PAGE_SIDE, straighten_page};
-use crate::{Error, Job, Program, Reading, Tools, run_blocking};
+use crate::{Error, Job, Program, Reading, Tools};
 
 const MAX_PAGES: u32 = 20;
 /// No further page is begun after this time.
@@ -105,12 +106,12 @@ async fn recognise_page(tesseract: &Program, picture: DynamicImage) -> Result<St
 
 /// Encodes the straightened page as a portable graymap, which needs no compression.
 async fn prepare_page(picture: DynamicImage, quarter_turns: u32) -> Result<Vec<u8>, Error> {
-    run_blocking(move || {
+    spawn_blocking(move || {
         let page = straighten_page(&turn_right(picture, quarter_turns).into_rgb8());
         let header = format!("P5\n{} {}\n255\n", page.width(), page.height());
         Ok([header.as_bytes(), page.as_raw()].concat())
     })
-    .await
+    .await?
 }
 
 /// `None` if the page has too little text to tell.

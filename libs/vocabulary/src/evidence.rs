@@ -50,6 +50,18 @@ pub use odometer_drop::{
 pub use odometer_history::{CarReading, OdometerHistory, ReadingOrigin};
 pub use vehicle::{Prohibition, Transfer, Vehicle, vehicle_facts};
 
+/// True for a reason that goes away when the exporter attaches the right file, or corrects what it
+/// typed from one.
+pub fn is_mended_by_right_file(rule_id: &str) -> bool {
+    const WRONG_FILES: [&str; 4] = [
+        "CHECK-BLANK-FILE",
+        "CHECK-ONE-FILE-FOR-MANY",
+        "HOLD-SHARED-FILE-IN-TENANT",
+        "HOLD-SHARED-NUMBER-IN-TENANT",
+    ];
+    WRONG_FILES.contains(&rule_id) || rule_id.ends_with("-DIFFERS")
+}
+
 /// One odometer reading.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {

@@ -3,6 +3,7 @@
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Case, CaseState, Decision, Document, Override, Reason};
+use tongguan_vocabulary::evidence::is_mended_by_right_file;
 use tongguan_vocabulary::stored_text::split_refused_field;
 
 use crate::api_date::ApiDate;
@@ -190,19 +191,10 @@ impl ReasonExt for Reason {
             "DOC-ISSUER-",
         ];
 
-        /// A clerk who attached the wrong file mends these before an officer looks.
-        const WRONG_FILES: [&str; 4] = [
-            "CHECK-BLANK-FILE",
-            "CHECK-ONE-FILE-FOR-MANY",
-            "HOLD-SHARED-FILE-IN-TENANT",
-            "HOLD-SHARED-NUMBER-IN-TENANT",
-        ];
-
         let id = self.rule_id.as_str();
         let is_doubt = PREFIXES.iter().any(|prefix| id.starts_with(prefix))
             || id.starts_with("REGISTRY-") && id != "REGISTRY-NO-VEHICLE";
-        let is_for_exporter = WRONG_FILES.contains(&id) || id.ends_with("-DIFFERS");
-        is_doubt && !is_for_exporter && self.weight() == Weight::Asks
+        is_doubt && !is_mended_by_right_file(id) && self.weight() == Weight::Asks
     }
 
     fn localized_text(&self, locale: &Locale) -> &str {

@@ -3,6 +3,7 @@
 use bytes::Bytes;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_certificate::{Certificate, Reason, qr, verify};
+use tongguan_rpc::run_blocking_with_permit;
 
 use crate::pictures::{self, MAX_WAIT, ScanError, WORKERS};
 
@@ -22,7 +23,7 @@ pub(crate) async fn read_presented_file(file: Bytes) -> Result<Presented, ScanEr
         return Err(ScanError::Busy);
     };
 
-    let read = pictures::run_blocking_with_permit(worker, move || decode_file(&file));
+    let read = run_blocking_with_permit(worker, move || decode_file(&file));
     read.await.unwrap_or(Err(ScanError::NoCode))
 }
 
@@ -53,7 +54,7 @@ pub(crate) async fn read_qr_texts(file: Bytes) -> Vec<String> {
         return Vec::new();
     };
 
-    let read = pictures::run_blocking_with_permit(worker, move || extract_qr_texts(&file));
+    let read = run_blocking_with_permit(worker, move || extract_qr_texts(&file));
     read.await.unwrap_or_default()
 }
 

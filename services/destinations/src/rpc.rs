@@ -10,10 +10,10 @@ use tongguan_access::caller;
 use tongguan_answer::describe_rate_table;
 use tongguan_api::destinations::v1 as pb;
 use tongguan_api::destinations::v1::destination_rules_server::DestinationRules;
+use tongguan_rpc::run_blocking;
 use tonic::{Request, Response, Status, Streaming};
 
 use crate::service::Service;
-use crate::service::publishing::run_blocking;
 use crate::wire;
 
 /// gRPC handlers of destination rules.

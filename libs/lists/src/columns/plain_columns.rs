@@ -69,6 +69,7 @@ impl Columns {
         records: &[Record],
         notes: &mut ListNotes,
     ) {
+        self.guess_new_columns(records);
         let plain: Vec<(usize, String, ColumnGuess)> = self
             .unknown
             .iter()
@@ -77,7 +78,7 @@ impl Columns {
                 Some((
                     *index,
                     heading.clone(),
-                    guess_column(heading, records, *index)
+                    self.find_guess(*index)
                         .filter(|guess| guess.certainty > Certainty::Likely)?,
                 ))
             })

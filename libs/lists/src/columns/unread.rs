@@ -55,7 +55,8 @@ impl Columns {
         records: &[Record],
         notes: &mut ListNotes,
     ) {
-        self.unread = self.guess_unread_columns(records);
+        self.guess_new_columns(records);
+        self.unread = self.list_unread_columns(records, |index, _| self.find_guess(index));
         self.rate_columns_of_amounts(records);
         if !lookup.plan.needs_vin {
             self.note_unread_purchase_price(notes);
@@ -85,7 +86,8 @@ impl Columns {
         records: &[Record],
         language: Language,
     ) -> Vec<ProposedSetting> {
-        self.propose_settings_for(&self.guess_unread_columns(records), language)
+        let guess = |index, heading: &str| guess_column(heading, records, index);
+        self.propose_settings_for(&self.list_unread_columns(records, guess), language)
     }
 
     /// True if a column that is read states the field.
@@ -101,7 +103,24 @@ impl Columns {
             .is_some()
     }
 
-    fn guess_unread_columns(&self, records: &[Record]) -> Vec<UnreadColumn> {
+    /// Guesses the field of each column that is left out, unless an earlier step has done so.
+    pub(super) fn guess_new_columns(&mut self, sample: &[Record]) {
+        for (index, heading) in self.unknown.iter().chain(&self.doubtful) {
+            self.guesses
+                .entry(*index)
+                .or_insert_with(|| guess_column(heading, sample, *index));
+        }
+    }
+
+    pub(super) fn find_guess(&self, index: usize) -> Option<ColumnGuess> {
+        self.guesses.get(&index)?.clone()
+    }
+
+    fn list_unread_columns(
+        &self,
+        records: &[Record],
+        guess: impl Fn(usize, &str) -> Option<ColumnGuess>,
+    ) -> Vec<UnreadColumn> {
         // Rows of one list may state these in different columns. A second column of dates is about something else.
         let may_have_second_column = |field| matches!(field, "steering" | "power_kw" | PRICE);
 
@@ -113,7 +132,7 @@ impl Columns {
                 index: *index,
                 harmless_cells: HashSet::new(),
                 heading: clean_cell(heading).into(),
-                guess: guess_column(heading, records, *index).filter(|guess| {
+                guess: guess(*index, heading).filter(|guess| {
                     (may_have_second_column(guess.field) || !self.states(guess.field))
                         && is_fit_to_propose(guess, heading, records, *index)
                 }),

@@ -1,7 +1,5 @@
 //! Calls to the peers for task lists and buyers' links: trial evaluations, charges, inspection bodies and reports.
 
-use std::time::Duration;
-
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::inspection::v1 as inspection;
@@ -14,9 +12,6 @@ use super::{MAX_RESPONSE_BYTES, PeerClients, build_evaluate_request, map_peer_er
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{FactMap, RulesEvaluation};
 
-/// The inspection service shrinks every photograph of a report.
-const REPORT_TIMEOUT: Duration = Duration::from_secs(50);
-
 pub(crate) struct PrintedReport {
     pub(crate) file_name: String,
     pub(crate) content: Vec<u8>,
@@ -26,7 +21,7 @@ pub(crate) struct PrintedReport {
 pub(crate) struct ChargeEstimate(pub(crate) destinations::ChargeEstimate);
 
 impl PeerClients {
-    /// The printable report of an inspection, as a PDF.
+    /// The printable report of an inspection, as a PDF. The call has the time limit of its method.
     pub(crate) async fn print_inspection_report(
         &self,
         tenant: &Tenant,
@@ -37,7 +32,7 @@ impl PeerClients {
         let mut client = InspectionPapersClient::new(self.peers.inspection.clone())
             .max_decoding_message_size(MAX_RESPONSE_BYTES);
         let file = client
-            .print_inspection_report(self.build_request(tenant, request, REPORT_TIMEOUT))
+            .print_inspection_report(self.identity.request(tenant, request))
             .await
             .map_err(map_peer_error("inspection"))?
             .into_inner();

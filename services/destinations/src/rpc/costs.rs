@@ -5,10 +5,9 @@ use std::sync::Arc;
 use tongguan_answer::{PriceView, Pricing};
 use tongguan_api::common::v1::CostSheet;
 use tongguan_lists::CheckedCostSheet;
-use tongguan_rpc::Invalid;
+use tongguan_rpc::{Invalid, run_blocking};
 
 use crate::error::Error;
-use crate::service::publishing::run_blocking;
 
 /// Reads a sheet on another thread, because it may be a workbook. Each of its faults is a violation of `field`.
 pub(super) async fn read_pricing(

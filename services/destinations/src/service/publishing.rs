@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use time::{Duration, OffsetDateTime};
 use tongguan_access::Caller;
+use tongguan_rpc::run_blocking;
 use tongguan_rules::{Pack, Problem, Version};
 use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::day_in_china;
@@ -205,17 +206,6 @@ pub(super) fn other_confirmed_versions<'a>(
     publications.iter().filter(|other| {
         other.market == pack.market && other.digest != pack.digest && !other.confirmed_by.is_empty()
     })
-}
-
-/// Runs work whose length depends on the caller on a separate thread, so that it does not block other requests.
-pub(crate) async fn run_blocking<T: Send + 'static>(
-    work: impl FnOnce() -> T + Send + 'static,
-) -> T {
-    match tokio::task::spawn_blocking(work).await {
-        Ok(result) => result,
-        // The guard around every server converts the panic to the status INTERNAL.
-        Err(error) => std::panic::resume_unwind(error.into_panic()),
-    }
 }
 
 /// Loads and checks a pack against the catalogue on a blocking thread, because a large pack takes long to compile.

@@ -17,7 +17,7 @@ use tongguan_api::common::v1::CostSheet;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::{Language, text};
 use tongguan_lists::CheckedCostSheet;
-use tongguan_rpc::{Body, Routes, Violations};
+use tongguan_rpc::{Body, Routes, Violations, run_blocking};
 use tongguan_vocabulary::FieldFault;
 use tonic::{Status, Streaming};
 
@@ -204,9 +204,7 @@ async fn count_cost_columns(request: &WorkbookRequest) -> Result<usize, Error> {
             .map(|route| route.lines.len())
             .max()
     };
-    let columns = tokio::task::spawn_blocking(count)
-        .await
-        .map_err(|_| Error::Interrupted)?;
+    let columns = run_blocking(count).await;
     Ok(columns.unwrap_or_default())
 }
 

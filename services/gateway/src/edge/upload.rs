@@ -12,7 +12,7 @@ use http_body_util::{BodyExt as _, Full, Limited};
 use multer::{Constraints, Multipart, SizeLimit};
 use tongguan_files::FormPart;
 use tongguan_meters::count_upload_refusal;
-use tongguan_rpc::{Body, MemoryBudget, MemoryReservation, discard_body};
+use tongguan_rpc::{Body, MemoryBudget, MemoryReservation, discard_body, run_blocking};
 
 use super::rest::{body_error, read_body};
 use crate::Error;
@@ -98,9 +98,8 @@ impl ContentCoding {
             }
             Ok::<_, io::Error>(decompressed)
         };
-        let decompressed = tokio::task::spawn_blocking(decompress)
+        let decompressed = run_blocking(decompress)
             .await
-            .map_err(|_| Error::Interrupted)?
             .map_err(|error| Error::BodyUnreadable(error.to_string()))?;
 
         if decompressed.len() > max_bytes {

@@ -15,7 +15,7 @@ use super::CallerWithToken;
 use super::callers::Callers;
 use super::rights::Rights;
 use super::supervision::Supervision;
-use super::upload::run_blocking_with_permit;
+use super::upload::process_picture;
 use crate::config::Config;
 use crate::domain::evidence::MediaType;
 use crate::domain::picture::make_display_copy;
@@ -86,7 +86,7 @@ impl EvidenceFiles {
             time.saturating_sub(RESPONSE_TIME)
         });
         let queued_at = Instant::now();
-        run_blocking_with_permit(self.picture_permits.clone(), move || {
+        process_picture(self.picture_permits.clone(), move || {
             let timeout = time_left.saturating_sub(queued_at.elapsed());
             let Some(picture) = convert_if_heic(&converter, media, &bytes, timeout) else {
                 return Ok(EvidenceFile { media, bytes });

@@ -18,7 +18,7 @@ use super::car_findings::Findings;
 use super::catalogues::Standards;
 use super::evidence::convert_if_heic;
 use super::supervision::Supervision;
-use super::upload::run_blocking_with_permit;
+use super::upload::process_picture;
 use crate::config::Config;
 use crate::domain::catalogue::Catalogue;
 use crate::domain::evidence::MediaType;
@@ -113,7 +113,7 @@ impl ReportPrinter {
             issue: None,
         };
         let content =
-            run_blocking_with_permit(self.picture_permits.clone(), move || {
+            process_picture(self.picture_permits.clone(), move || {
                 Ok(Draft::new(&library, Kind::InspectionReport, record)
                     .write(&imprint, Format::Pdf)?)
             })
@@ -174,7 +174,7 @@ impl ReportPrinter {
 
         let bytes = self.objects.get(tenant, sha256).await?;
         let converter = self.config.heic_converter.clone();
-        run_blocking_with_permit(self.picture_permits.clone(), move || {
+        process_picture(self.picture_permits.clone(), move || {
             let picture = convert_if_heic(&converter, media, &bytes, CONVERSION_TIMEOUT);
             Ok(picture.and_then(|picture| make_print_copy(&picture, media).ok()))
         })

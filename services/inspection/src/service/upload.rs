@@ -55,18 +55,15 @@ pub(crate) struct EvidenceUpload {
 }
 
 /// Runs work that needs much memory, such as decoding a picture, on a blocking thread as soon as one of `permits` is free.
-pub(super) async fn run_blocking_with_permit<T: Send + 'static>(
+pub(super) async fn process_picture<T: Send + 'static>(
     permits: Arc<Semaphore>,
     work: impl FnOnce() -> Result<T, Error> + Send + 'static,
 ) -> Result<T, Error> {
     let permit = permits.acquire_owned().await.map_err(|_| Error::Busy)?;
 
-    tokio::task::spawn_blocking(move || {
-        let _permit = permit;
-        work()
-    })
-    .await
-    .map_err(|error| Error::Picture(Box::new(error)))?
+    tongguan_rpc::run_blocking_with_permit(permit, work)
+        .await
+        .map_err(|error| Error::Picture(Box::new(error)))?
 }
 
 pub(super) fn invalid_evidence_error(reason: impl Into<String>) -> Error {
@@ -261,12 +258,11 @@ impl EvidenceFiles {
 
         let work = async move {
             let media = upload.media;
-            let (mut upload, (sha256, perceptual_hash)) =
-                run_blocking_with_permit(pictures, move || {
-                    let hashes = upload.verify_and_hash()?;
-                    Ok((upload, hashes))
-                })
-                .await?;
+            let (mut upload, (sha256, perceptual_hash)) = process_picture(pictures, move || {
+                let hashes = upload.verify_and_hash()?;
+                Ok((upload, hashes))
+            })
+            .await?;
 
             let bytes = Bytes::from(std::mem::take(&mut upload.bytes));
             let size = bytes.len() as u64;
@@ -287,7 +283,7 @@ mod tests {
     async fn panic_while_decoding_is_a_picture_error_and_frees_the_permit() {
         let pictures = Arc::new(Semaphore::new(1));
         let crash = || -> Result<(), Error> { panic!("on purpose") };
-        let crashed = run_blocking_with_permit(pictures.clone(), crash).await;
+        let crashed = process_picture(pictures.clone(), crash).await;
         assert!(matches!(crashed, Err(Error::Picture(_))));
         assert_eq!(pictures.available_permits(), 1);
     }

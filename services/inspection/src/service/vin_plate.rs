@@ -15,7 +15,7 @@ use tongguan_vocabulary::Vin;
 use super::CallerWithToken;
 use super::evidence::{EvidenceFiles, convert_if_heic};
 use super::form::Forms;
-use super::upload::{invalid_evidence_error, run_blocking_with_permit};
+use super::upload::{invalid_evidence_error, process_picture};
 use crate::config::Config;
 use crate::domain::evidence::MediaType;
 use crate::domain::vin_plate::lines::RENDERINGS;
@@ -88,7 +88,7 @@ impl PlateReader {
 
         let ocr_program = self.config.vin_reader.clone();
         let converter = self.config.heic_converter.clone();
-        run_blocking_with_permit(self.picture_permits.clone(), move || {
+        process_picture(self.picture_permits.clone(), move || {
             let remaining = deadline.saturating_duration_since(Instant::now());
             let picture =
                 convert_if_heic(&converter, media, &bytes, remaining).ok_or_else(|| {

@@ -7,7 +7,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use tongguan_access::{Caller, Role};
 use tongguan_certificate::Digest;
 use tongguan_files::media::{self, FileFault, FileRefusal, MediaType};
-use tongguan_rpc::Tasks;
+use tongguan_rpc::{Tasks, run_blocking};
 use tongguan_storage::vault::{AccessRecord, VaultAccess};
 use tongguan_storage::{self as storage, Instant};
 use tongguan_vocabulary::{Clock, Ids};
@@ -182,7 +182,7 @@ impl DocumentFiles {
         let (media, content, (key, ciphertext)) = run_blocking(move || {
             let media = validate_uploaded_file(&sha256, &bytes)?;
             let content = media::classify_content(&bytes, media);
-            Ok((media, content, archive::encrypt_file(&sha256, &bytes)?))
+            Ok::<_, Error>((media, content, archive::encrypt_file(&sha256, &bytes)?))
         })
         .await?;
 
@@ -385,8 +385,7 @@ impl DocumentFiles {
             }
         };
         let bytes =
-            run_blocking(move || Ok(archive::decrypt_file(&id.sha256, &secret.key, &sealed)?))
-                .await?;
+            run_blocking(move || archive::decrypt_file(&id.sha256, &secret.key, &sealed)).await?;
         Ok(OpenedFile {
             media_type: file.media_type,
             bytes: bytes.into(),
@@ -497,14 +496,4 @@ fn file_too_large_error(limit: usize) -> Error {
     Error::FileRefused(FileFault::TooLarge.because(format!(
         "it has more than {limit} bytes: scan it at a lower resolution"
     )))
-}
-
-/// Runs work on a whole file away from the threads that serve calls.
-pub(crate) async fn run_blocking<T: Send + 'static>(
-    work: impl FnOnce() -> Result<T, Error> + Send + 'static,
-) -> Result<T, Error> {
-    // A panic continues here, and the guard around the server turns it into INTERNAL.
-    tokio::task::spawn_blocking(work)
-        .await
-        .unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))
 }

@@ -3,6 +3,7 @@
 use tongguan_access::{Caller, Role};
 use tongguan_certificate::{Reason, SeenOnCar, Side};
 use tongguan_vocabulary::FieldFault;
+use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::abroad::{caller_country, ensure_not_stolen};
@@ -110,17 +111,25 @@ impl Verifications {
             .find_owning_tenant(RecordId::Certificate(id))
             .await?
             .ok_or_else(not_found)?;
-        if owner == caller.tenant {
-            return Ok(caller.clone());
+        self.act_as_importing_office(caller, &owner)
+            .ok_or_else(not_found)
+    }
+
+    /// The caller as it acts on a certificate of the tenant `owner`; `None` if it may not.
+    pub(super) fn act_as_importing_office(
+        &self,
+        caller: &Caller,
+        owner: &Tenant,
+    ) -> Option<Caller> {
+        if *owner == caller.tenant {
+            return Some(caller.clone());
         }
 
         let is_importing_customs = caller.has_role(Role::CustomsOfficer)
             && self.config.importing_authorities.contains(&caller.tenant);
         let is_authority = caller.is_authority_officer(&self.config.authorities);
-        if owner.is_sandbox() || !(is_importing_customs || is_authority) {
-            return Err(not_found());
-        }
-        Ok(caller.acting_in_tenant(owner))
+        (!owner.is_sandbox() && (is_importing_customs || is_authority))
+            .then(|| caller.acting_in_tenant(owner.clone()))
     }
 }
 

@@ -4,6 +4,7 @@ use serde_json::Value;
 use tongguan_access::Caller;
 use tongguan_certificate::{Certificate, PrintDetails};
 use tongguan_facts::Fact;
+use tongguan_rpc::run_blocking;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -12,7 +13,6 @@ use super::sources::Background;
 use crate::cases::domain::Case;
 use crate::cases::domain::case::ExpiryLimit;
 use crate::cases::domain::evidence::CarFinding;
-use crate::cases::service::document_files::run_blocking;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;

@@ -273,13 +273,10 @@ impl Verifications {
         let is_genuine = report.record.is_some();
         let exported = stored.filter(|_| is_genuine);
         let arrival = exported.as_ref().and_then(|issued| issued.arrival.as_ref());
-        let own_office = caller.zip(case.as_ref()).map(|(caller, (owner, _))| {
-            if *owner == caller.tenant {
-                office_name(caller)
-            } else {
-                office_name(&caller.acting_in_tenant(owner.clone()))
-            }
-        });
+        let own_office = caller
+            .zip(case.as_ref())
+            .and_then(|(caller, (owner, _))| self.act_as_importing_office(caller, owner))
+            .map(|office| office_name(&office));
         Verification {
             caveats: Caveats::default(),
             is_own_arrival: arrival

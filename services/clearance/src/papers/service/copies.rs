@@ -2,12 +2,12 @@
 
 use tongguan_access::Caller;
 use tongguan_papers::{FinishedPaper, Format, IssueMark, Kind, PrintOptions, SecondLanguage, Text};
+use tongguan_rpc::run_blocking;
 use tongguan_vocabulary::{FieldFault, Tenant};
 
 use super::cars::CarsForPapers;
 use super::print::{PaperFile, ensure_ready};
 use super::{Papers, SelectedCases};
-use crate::cases::service::document_files::run_blocking;
 use crate::cases::service::rights::may_see_company;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;

@@ -8,14 +8,13 @@ use tongguan_papers::{
     Change, Draft, EditableValue, Kind, MAX_TEXT_CHARACTERS, TemplateLibrary, ValueDefinition,
     ValueFormat,
 };
-use tongguan_rpc::Violations;
+use tongguan_rpc::{Violations, run_blocking};
 use tongguan_vocabulary::{FieldFault, Vin};
 use tracing::instrument;
 use uuid::Uuid;
 
 use super::cars::CarsForPapers;
 use super::{PaperSelection, Papers, SelectedCases};
-use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::papers::domain::PrintedPaper;
@@ -162,13 +161,11 @@ impl Papers {
             .build_consignment(tenant, only_kind, &cars, &ids, chosen.batch.as_ref())
             .await?;
         let drafting = Arc::clone(&library);
-        let drafts = run_blocking(move || {
-            Ok(match only_kind {
-                Some(kind) => vec![drafting.draft_paper(&consignment, kind, "")],
-                None => drafting.draft_all_papers(&consignment),
-            })
+        let drafts = run_blocking(move || match only_kind {
+            Some(kind) => vec![drafting.draft_paper(&consignment, kind, "")],
+            None => drafting.draft_all_papers(&consignment),
         })
-        .await?;
+        .await;
         let history = self.read_history_of(chosen).await?;
 
         let mut views = Vec::with_capacity(drafts.len());
@@ -367,7 +364,7 @@ impl Papers {
         let consignment = self
             .build_consignment(tenant, Some(kind), cars, ids, batch)
             .await?;
-        run_blocking(move || Ok(library.draft_for_comparison(&consignment, kind))).await
+        Ok(run_blocking(move || library.draft_for_comparison(&consignment, kind)).await)
     }
 }
 

@@ -4,13 +4,12 @@ use tongguan_access::Caller;
 use tongguan_papers::{
     ArchivedFile, Draft, Format, IssueMark, Kind, MissingValue, SecondLanguage, Text, write_archive,
 };
-use tongguan_rpc::{Violation, violation};
+use tongguan_rpc::{Violation, run_blocking, violation};
 use tongguan_vocabulary::FieldFault;
 use tracing::instrument;
 
 use super::copies::{PaperToWrite, ensure_format_is_offered};
 use super::{PaperSelection, Papers, SelectedCases};
-use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
 use crate::papers::domain::history::IssueHistory;
 use crate::papers::domain::issue::{IssueIntent, IssuePlan};
@@ -124,10 +123,9 @@ impl Papers {
                 format,
                 manufacturer,
             } => {
-                let draft = run_blocking(move || {
-                    Ok(library.draft_paper(&consignment, kind, &manufacturer))
-                })
-                .await?;
+                let draft =
+                    run_blocking(move || library.draft_paper(&consignment, kind, &manufacturer))
+                        .await;
                 ensure_format_is_offered(
                     kind,
                     format,
@@ -144,8 +142,7 @@ impl Papers {
                 self.write_file(paper, format, language).await?
             }
             PrintTarget::Archive => {
-                let drafts =
-                    run_blocking(move || Ok(library.draft_all_papers(&consignment))).await?;
+                let drafts = run_blocking(move || library.draft_all_papers(&consignment)).await;
                 self.render_archive(&chosen, drafts, run, language).await?
             }
         };

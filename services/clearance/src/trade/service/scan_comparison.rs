@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
+use tongguan_rpc::run_blocking;
 use tongguan_scans::Place;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -11,7 +12,6 @@ use super::Trade;
 use crate::cases::domain::case::VehicleSummary;
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::{Case, Document};
-use crate::cases::service::document_files::run_blocking;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::scan_readings::ScanState;
 use crate::error::Error;

@@ -1,6 +1,7 @@
 //! Rates, hashes and verifies passwords. Hashes are Argon2id: 19 MiB, two passes, one lane, the defaults of the `argon2` crate.
 
 use std::sync::Arc;
+use tongguan_rpc::run_blocking_with_permit;
 
 use argon2::Argon2;
 use argon2::password_hash::{PasswordHasher as _, PasswordVerifier as _};
@@ -54,7 +55,7 @@ impl Argon2Hasher {
         rand::fill(&mut salt).map_err(|_| Error::Interrupted)?;
 
         let hash = self
-            .run_blocking(move || {
+            .run_hash(move || {
                 Argon2::default()
                     .hash_password_with_salt(normalise_password(&password).as_bytes(), &salt)
                     .map(|hash| hash.to_string())
@@ -65,7 +66,7 @@ impl Argon2Hasher {
 
     /// True if this is the hash of this password.
     pub(crate) async fn verify(&self, password: String, hash: String) -> Result<bool, Error> {
-        self.run_blocking(move || {
+        self.run_hash(move || {
             list_hashed_forms(password).iter().any(|form| {
                 Argon2::default()
                     .verify_password(form.as_bytes(), hash.as_str())
@@ -94,7 +95,7 @@ impl Argon2Hasher {
             .take(MAX_RATED_CHARS)
             .collect();
 
-        self.run_blocking(move || {
+        self.run_hash(move || {
             let words: Vec<&str> = known_words
                 .iter()
                 .map(String::as_str)
@@ -106,19 +107,16 @@ impl Argon2Hasher {
     }
 
     /// Runs `work` on a thread for blocking work, as soon as fewer than [`MAX_PARALLEL_HASHES`] are running.
-    async fn run_blocking<T: Send + 'static>(
+    async fn run_hash<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, Error> {
         let permit = Arc::clone(&self.permits).acquire_owned().await;
         let permit = permit.map_err(|_| Error::Interrupted)?;
 
-        // The thread keeps the permit, because it goes on when the caller disconnects.
-        let thread = tokio::task::spawn_blocking(move || {
-            let _permit = permit;
-            work()
-        });
-        thread.await.map_err(|_| Error::Interrupted)
+        run_blocking_with_permit(permit, work)
+            .await
+            .map_err(|_| Error::Interrupted)
     }
 }
 

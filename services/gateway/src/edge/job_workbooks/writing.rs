@@ -14,10 +14,8 @@ use tongguan_answer::words::find_fact_label;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::{Language, text};
 use tongguan_results::{AnsweredCar, AnswersWorkbook, XlsxError, find_memory_limit};
-use tongguan_rpc::Body;
+use tongguan_rpc::{Body, run_blocking};
 use tonic::{Status, Streaming};
-
-use crate::Error;
 
 const ROWS_PER_STEP: usize = 32;
 const CHUNK_BYTES: u64 = 256 * 1024;
@@ -36,7 +34,7 @@ pub(super) async fn write_workbook(
     price_view: Option<PriceView>,
     permit: SemaphorePermit<'static>,
 ) -> Result<WorkbookFile, Status> {
-    let mut workbook = run_blocking(move || {
+    let mut workbook = run_writing_step(move || {
         Ok(AnswersWorkbook::new(
             language,
             price_view,
@@ -50,7 +48,7 @@ pub(super) async fn write_workbook(
         for readiness in rows.iter_mut().filter_map(|row| row.readiness.as_mut()) {
             list.notes.append(&mut readiness.cost_warnings);
         }
-        workbook = run_blocking(move || {
+        workbook = run_writing_step(move || {
             for row in rows {
                 workbook.add(result_row_to_workbook_row(row, language))?;
             }
@@ -59,7 +57,7 @@ pub(super) async fn write_workbook(
         .await?;
     }
 
-    run_blocking(move || {
+    run_writing_step(move || {
         let _permit = permit;
         let mut file = workbook.write_temporary_file(&list.headings, &list.notes)?;
         let length = file.seek(SeekFrom::End(0))?;
@@ -92,7 +90,7 @@ pub(super) async fn wait_or_defer(
 
 fn stream_file(file: impl Read + Send + 'static) -> Body {
     let frames = stream::try_unfold(file, |mut file| {
-        run_blocking(move || {
+        run_writing_step(move || {
             let mut chunk = Vec::new();
             let length = file.by_ref().take(CHUNK_BYTES).read_to_end(&mut chunk)?;
             Ok((length > 0).then(|| (Frame::data(Bytes::from(chunk)), file)))
@@ -101,14 +99,10 @@ fn stream_file(file: impl Read + Send + 'static) -> Body {
     Body::new(StreamBody::new(frames))
 }
 
-async fn run_blocking<T: Send + 'static>(
+async fn run_writing_step<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, XlsxError> + Send + 'static,
 ) -> Result<T, Status> {
-    let result = tokio::task::spawn_blocking(work)
-        .await
-        .map_err(|_| Error::Interrupted)?;
-
-    result.map_err(|error| {
+    run_blocking(work).await.map_err(|error| {
         tracing::error!(%error, "a workbook cannot be written; check the room in TMPDIR");
         Status::internal(format!(
             "the workbook cannot be written: {error}; fetch it in parts"

@@ -1,6 +1,7 @@
 //! Turns an uploaded car list into a job.
 
 use tongguan_access::Caller;
+use tongguan_rpc::run_blocking;
 use tongguan_storage::{IdempotentRequest, StorageFormat};
 use tongguan_vocabulary::Tenant;
 use tracing::instrument;
@@ -53,10 +54,7 @@ impl JobService {
         }
 
         let today = self.service.today_in_china().into();
-        let mut list =
-            tokio::task::spawn_blocking(move || reading::read_list(&file, &options, today))
-                .await
-                .map_err(|_| Error::Interrupted)??;
+        let mut list = run_blocking(move || reading::read_list(&file, &options, today)).await?;
         let unknown_markets = self.find_unknown_destinations(tenant, &list).await;
 
         let total = list.listings.count();

@@ -10,7 +10,7 @@ use tongguan_language::{Language, text};
 use tongguan_lists::{
     CheckedCostSheet, names_purchase_price, remove_prices_from_title, warn_of_price_in_key,
 };
-use tongguan_rpc::Invalid;
+use tongguan_rpc::{Invalid, run_blocking};
 
 use crate::Error;
 use crate::readiness::domain::ParsedListDetails;
@@ -34,9 +34,8 @@ pub(crate) async fn check_cost_sheet(
     };
 
     let read = move || CheckedCostSheet::from_request(text, &file, language.unwrap_or_default());
-    let checked = tokio::task::spawn_blocking(read)
+    let checked = run_blocking(read)
         .await
-        .map_err(|_| Error::Interrupted)?
         .map_err(|error| Invalid::of_file("costs", error.faults))?;
 
     Ok(CheckedCosts {

@@ -3,6 +3,7 @@
 use time::Duration;
 use tongguan_facts::{Fact, is_declarable};
 use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::evidence::is_mended_by_right_file;
 
 use super::{
     Assessment, MissingItem, Task, TaskAction, TaskKind, TaskListInput, TaskParty, TaskState,
@@ -41,14 +42,6 @@ const DERIVED_FACTS: [&str; 4] = [
 ];
 /// Facts that an inspection brings.
 const INSPECTED_FACTS: [&str; 2] = [Fact::BatterySoh.name(), Fact::OdometerKm.name()];
-
-/// Reasons that go away when the exporter attaches the right file, with its own number.
-const WRONG_FILE_REASONS: [&str; 4] = [
-    "CHECK-BLANK-FILE",
-    "HOLD-SHARED-NUMBER-IN-TENANT",
-    "HOLD-SHARED-FILE-IN-TENANT",
-    "CHECK-ONE-FILE-FOR-MANY",
-];
 
 /// Days after the first registration from which a licence no longer needs the manufacturer's confirmation.
 const DAYS_UNTIL_NO_CONFIRMATION: i64 = 181;
@@ -559,7 +552,7 @@ fn is_contradiction(reason: &Reason) -> bool {
 fn is_for_exporter_to_correct(reason: &Reason) -> bool {
     let rule = &reason.rule;
     let is_unmet = rule.verdict == RuleVerdict::Violated && rule.effect == RuleEffect::Require;
-    is_unmet || rule.rule.ends_with("-DIFFERS") || WRONG_FILE_REASONS.contains(&rule.rule.as_str())
+    is_unmet || is_mended_by_right_file(&rule.rule)
 }
 
 /// True if the rules service rejected a fact or the market. Its error codes have no hyphen, unlike the ids of rules.
