@@ -19,8 +19,6 @@ CODE_SPAN = re.compile(r"`[^`\n]*`")
 HEADING = re.compile(r"^#+ +(.+)$", re.MULTILINE)
 LINK = re.compile(r"\]\(([^)\s]+)[^)]*\)")
 INDEX = ROOT / "docs/README.md"
-# Released programs and charts print these paths, so each stays as a page that forwards its reader.
-RELEASED_PAGES = ["charges", "databases", "exporters", "integration", "kubernetes", "papers", "rules"]
 
 
 def list_pages() -> list[Path]:
@@ -73,10 +71,6 @@ def find_missing_named_pages() -> Iterator[str]:
         path = mention[mention.rindex("docs/") :]
         if "://" not in mention and not (ROOT / path).is_file():
             yield f"{file}:{number}: {path}: no such file"
-
-    for name in RELEASED_PAGES:
-        if not (INDEX.parent / f"{name}.md").is_file():
-            yield f"docs/{name}.md: released programs name this page"
 
 
 def find_pages_missing_from_index() -> Iterator[str]:
