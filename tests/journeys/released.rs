@@ -29,7 +29,7 @@ use crate::trade::shipments::lines_of;
 /// compression of a QR text. The release's own QR text is verified instead.
 const DERIVED_FIELDS: [&str; 3] = ["message", "next", "qrText"];
 
-/// Routes whose answer to an empty request was wrong, with the status that they have now. The upgrade notes list each.
+/// Routes whose answer to an empty request was wrong, with the status that they have now. The page on upgrades lists each.
 const CORRECTED_ROUTES: [(&str, u16); 1] = [
     // JSON without a known name was read as one empty car.
     ("/v1/lists:read", 400),

@@ -13,6 +13,7 @@ CAR_FIELDS += ["caseState", "batchId", "licenceNumber", "certificateId", "certif
 CAR_FIELDS += ["invoiceNumbers"]
 # Without VIN and stage, because a later version may follow a link from a closed case to its successor.
 BUYER_VIEW_FIELDS = ["language", "exporterName", "destination", "expireTime", "files"]
+SIGNED_CONTRACT = b"%PDF-1.7\n1 0 obj << >> stream\nBT (A signed contract) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n"
 
 
 class ChangedSales:
@@ -118,8 +119,27 @@ class ChangedSales:
         batch = self.apply_for_licence(case_id, car)
         self.release.write(OFFICER, f"{batch}:return", {"reason": "The contract lacks the buyer's seal."})
 
+    def sign_contract(self) -> None:
+        """Issues a sales contract with the company's clauses, files its scan, and revises it for a new price."""
+        release = self.release
+        clauses = {"after_sales": {"zh": "卖方供应配件。", "en": "The Seller supplies parts."}}
+        release.post(EXPORTER, "/v1/company:save", {"company": {"clauses": clauses}, "update_mask": "clauses"})
+
+        car = load_dossier(self.dossiers, "11-ng-sedan-by-sea")
+        contract_id = self.create_contract(car, "Lagos Sample Motors")
+        case_id = self.add_car(contract_id, car, "contract revised", "8000")
+        inspect(release, car, EXPORTER, self.bodies)
+
+        paper = release.post(EXPORTER, "/v1/papers:issue", {"kind": "sales-contract", "contract_id": contract_id})
+        scan = {"sha256": release.upload(EXPORTER, SIGNED_CONTRACT), "sealed": True}
+        release.post(EXPORTER, f"/v1/paperPrints/{paper['paperId']}:attachScan", scan)
+
+        self.post_batch("/v1/cars:batchUpdate", {"cars": [{"case_id": case_id, "price": "7900"}]})
+        release.post(EXPORTER, "/v1/papers:issue", {"paper_id": paper["paperId"]})
+
     def record_reads(self) -> None:
         release = self.release
+        release.read_fields(EXPORTER, "/v1/company", ["clauses", "etag"])
         for contract_id in self.contract_ids:
             release.read(EXPORTER, f"/v1/contracts/{contract_id}")
         for path in [*self.batch_paths, "/v1/issuedPapers"]:

@@ -72,6 +72,7 @@ def record_calls(release: Release, dossiers: Path) -> None:
         sales.cancel_sale()
         sales.correct_vin()
         sales.return_application()
+        sales.sign_contract()
         sales.record_reads()
 
         record_accounts(release)
