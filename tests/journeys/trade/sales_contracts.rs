@@ -20,6 +20,7 @@ on_own_installation!(
     contract_invoice_and_application_agree_after_a_move_and_a_cancellation,
     only_the_signed_scan_is_evidence,
     revision_takes_the_earlier_scan_off_a_ready_car,
+    returned_application_gets_the_revision_that_was_issued_meanwhile,
     erasing_the_first_buyer_spares_the_revision_for_the_next,
     revision_is_due_for_a_new_price_car_or_damage_but_not_for_a_short_drive,
     clauses_are_kept_when_omitted_and_stay_with_an_issued_contract,
@@ -238,6 +239,38 @@ async fn revision_takes_the_earlier_scan_off_a_ready_car(settings: Settings) {
 
     office.send_signed_contract().await;
     office.submit_and_batch(&id).await;
+    office.server.stop().await;
+}
+
+async fn returned_application_gets_the_revision_that_was_issued_meanwhile(settings: Settings) {
+    let office = Office::open_for_contracts(settings).await;
+    let [id] = office.prepare_cars().await;
+    office.print_contract().await;
+    office.send_signed_contract().await;
+    let batch = format!("/v1/licenceBatches/{}", office.submit_and_batch(&id).await);
+    office.post(&format!("{batch}:submit"), json!({})).await;
+    office.set_price(&id, "7000").await;
+    office.print_contract().await;
+
+    let reason = json!({ "reason": "The contract has another price." });
+    let returned = office
+        .post_as(
+            (Role::LicenceOfficer, CLERK.1),
+            &format!("{batch}:return"),
+            reason,
+        )
+        .await;
+    assert_eq!(refusal_of(&returned), "not refused", "{returned}");
+    office.print_contract().await;
+
+    let car = office.car(&id).await;
+    assert_eq!(car["caseState"], "CASE_STATE_READY");
+    assert_eq!(car["revisionTask"]["action"], REVISE_CONTRACT);
+    assert_eq!(
+        office.send_signed_contract().await["attachedCaseIds"],
+        json!([id])
+    );
+    assert!(office.car(&id).await["revisionTask"].is_null());
     office.server.stop().await;
 }
 

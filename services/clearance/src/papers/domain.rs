@@ -17,6 +17,7 @@ use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
 use self::values::AFTER_SALES;
+use crate::cases::domain::State;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
@@ -231,10 +232,24 @@ impl PrintedPaper {
         Some(document)
     }
 
+    /// The scan of an earlier issue of this sales contract, if a case has one and may still get another.
+    pub fn find_replaced_scan<'a>(&self, case: &'a Case) -> Option<&'a Document> {
+        let scan = case.latest_document(DocumentKind::Contract)?;
+        let number = scan.file_name.strip_prefix("sales-contract-")?;
+
+        let is_replaced = self.contract.is_some()
+            && scan.statements.language == PRINTED_CONTRACT_LANGUAGE
+            && number != self.number;
+        let may_change =
+            case.can_be_submitted() || case.state == State::Ready && case.applied_on.is_none();
+        (is_replaced && may_change).then_some(scan)
+    }
+
     /// A contract may name a car by its sales title, so it says nothing about the registered model.
     fn add_contract_statements(&self, document: &mut Document) {
         let signed_on = self.shared_value("contract.date").parse().ok();
         document.issued = signed_on.and_then(PartialDate::exact).or(document.issued);
+        document.file_name = format!("{}-{}", self.kind, self.number);
 
         let statements = &mut document.statements;
         statements.after_sales_terms = Some(!self.shared_value(AFTER_SALES).is_empty());

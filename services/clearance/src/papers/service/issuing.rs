@@ -117,8 +117,14 @@ impl Papers {
             .prepare_issue(chosen, to_print, history, intent)
             .await?;
         let outcome = self.store.issue_print(&issue).await?;
-        if let Ok(print) = &outcome {
-            self.remove_replaced_scans(chosen, history, print).await?;
+        // A download of an unchanged paper must not take cars out of their batch.
+        if let Ok(print) = &outcome
+            && history
+                .prints
+                .iter()
+                .all(|earlier| earlier.print.number != print.number)
+        {
+            self.remove_replaced_scans(chosen, print).await?;
         }
         Ok(outcome)
     }

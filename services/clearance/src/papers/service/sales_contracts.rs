@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use super::cars::{CarForPapers, CarsForPapers};
 use super::{Papers, SelectedCases};
-use crate::cases::domain::{Case, DocumentKind, State};
+use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;
@@ -121,20 +121,14 @@ impl Papers {
     }
 
     /// Takes the scans of earlier revisions off the cars whose licence is not applied for, so that
-    /// none goes on with a contract that `latest` replaces. Repeating it completes the rest.
+    /// none goes on with a contract that `latest` replaces.
     pub(super) async fn remove_replaced_scans(
         &self,
         chosen: &SelectedCases,
-        history: &IssueHistory,
         latest: &PrintedPaper,
     ) -> Result<(), Error> {
         for case in &chosen.cases {
-            let may_change =
-                case.can_be_submitted() || case.state == State::Ready && case.applied_on.is_none();
-            if let Some(scan) = case.latest_document(DocumentKind::Contract)
-                && may_change
-                && history.is_scan_of_other_revision(latest, &scan.sha256)
-            {
+            if let Some(scan) = latest.find_replaced_scan(case) {
                 self.trade
                     .remove_document(&chosen.caller, case.id, scan.id)
                     .await?;
@@ -143,8 +137,9 @@ impl Papers {
         Ok(())
     }
 
-    /// True if this car's contract was issued, and no longer says what is on record. An agent is not
-    /// told, because it cannot revise the contract.
+    /// True if this car's contract was issued, and no longer says what is on record, or the car has
+    /// the scan of an earlier revision. An agent is not told,
+    /// because it cannot revise the contract.
     pub(super) async fn is_sales_contract_due(
         &self,
         caller: &Caller,
@@ -161,6 +156,10 @@ impl Papers {
         let Some(paper) = history.find_sales_contract(contract) else {
             return Ok(false);
         };
+
+        if paper.latest.find_replaced_scan(case).is_some() {
+            return Ok(true);
+        }
 
         let review = self.review_paper(caller, &history, paper, cars).await?;
         Ok(!review.changes.is_empty() && review.remaining_cars.contains(&case.id))

@@ -92,14 +92,26 @@ impl Papers {
             let is_attached = case
                 .current_documents()
                 .any(|attached| is_same_document(attached, &document));
-            // An officer who returns an application may ask for the revised contract.
+            let replaced = print
+                .find_replaced_scan(case)
+                .filter(|_| !case.can_be_submitted());
+            if let Some(scan) = replaced {
+                self.trade
+                    .remove_document(&chosen.caller, case.id, scan.id)
+                    .await?;
+            }
+
+            // An officer who returns an application may ask for the contract.
             let takes_document = case.can_be_submitted()
+                || replaced.is_some()
                 || print.contract.is_some()
                     && self
                         .trade
                         .is_in_returned_batch(&chosen.caller, case)
                         .await?;
             if !is_attached && takes_document {
+                // The removal may have taken the case out of its batch.
+                let case = &self.trade.read_car(tenant, case.id).await?.case;
                 self.trade
                     .replace_document(&chosen.caller, case, document)
                     .await?;
