@@ -67,7 +67,7 @@ static DRIVES: LazyLock<PhraseMatcher<DriveTerm>> = LazyLock::new(|| {
         ),
         (
             DriveTerm::Powertrain("PHEV"),
-            "插电|插混|双擎e+|phev|plug-in|plug in|plugin|dm|dm-i|dm-p|dm-o|dmi|dmo|c-dm|idd|em-i|em-p|hi4|e-hybrid|ehybrid|подключаем*|подзаряжаем*|плагин*",
+            "插电|插混|双擎e+|1.8ph|phev|plug-in|plug in|plugin|dm|dm-i|dm-p|dm-o|dmi|dmo|c-dm|idd|em-i|em-p|hi4|e-hybrid|ehybrid|подключаем*|подзаряжаем*|плагин*",
         ),
         (
             DriveTerm::Powertrain("MHEV"),
@@ -75,7 +75,7 @@ static DRIVES: LazyLock<PhraseMatcher<DriveTerm>> = LazyLock::new(|| {
         ),
         (
             DriveTerm::Powertrain("HEV"),
-            "油电|双擎|汽油电驱|锐·混动|锐混动|hev|full hybrid|self-charging|e-power|i-mmd|1.8h|2.5he|2.5hg|2.5hq|2.5hs|200h|250h|260h|300h|350h|400h|450h|500h|полный гибрид",
+            "油电|双擎|汽油电驱|锐·混动|锐混动|hev|full hybrid|self-charging|e-power|i-mmd|1.8h|2.0he|2.0hg|2.0hs|2.5he|2.5hg|2.5hgvp|2.5hq|2.5hs|2.5hxs|200h|250h|260h|300h|350h|400h|450h|500h|полный гибрид",
         ),
         (
             DriveTerm::Hybrid,

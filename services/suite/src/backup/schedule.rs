@@ -31,6 +31,9 @@ use crate::{Role, Settings};
 
 /// How often the process looks whether a copy is due. A skipped one is tried again then.
 const INTERVAL: Duration = Duration::from_hours(1);
+/// A day's limit. An operator who went back and upgrades again needs a new copy, but a start that
+/// fails again and again must not fill the disk.
+const MAX_COPIES_BEFORE_MIGRATION: usize = 3;
 
 /// Where a copy goes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -122,14 +125,16 @@ impl BackupSchedule {
     }
 
     async fn is_copy_due_before_migration(&self) -> bool {
-        // A start that fails again and again must not fill the disk. The first copy is the one that no migration has touched.
-        let last = BackupFolder::new(&self.settings).find_newest();
-        if last.is_some_and(|copy| {
-            copy.occasion == Occasion::BeforeMigration
-                && day_in_china(copy.made_at) == self.clock.today_in_china()
+        let copies = BackupFolder::new(&self.settings).list_own(Occasion::BeforeMigration);
+        let copies_of_today = copies.iter().filter(|copy| {
+            day_in_china(copy.made_at) == self.clock.today_in_china()
                 && read_manifest(&copy.path)
                     .is_ok_and(|manifest| manifest.program == env!("CARGO_PKG_VERSION"))
-        }) {
+        });
+        if copies_of_today.count() >= MAX_COPIES_BEFORE_MIGRATION {
+            tracing::warn!(
+                "no further backup is made before this migration, because today has several"
+            );
             return false;
         }
 

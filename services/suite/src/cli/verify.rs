@@ -38,8 +38,8 @@ Exit codes:
 - 4: COULD_NOT_CHECK or STALE_STATUS: the certificate could be neither confirmed nor rejected; check again.
   Also a genuine certificate whose car has an open difference, or leaves too late; read the warning
 
-With --json the result is printed on standard output for every exit code. If nothing was verified (2 and 3), it has
-verdict COULD_NOT_CHECK, reason input_unreadable or issuer_unreachable, and error.";
+With --json the result is printed on standard output for every exit code. With exit code 2 or 3, nothing was verified.
+The JSON then has the verdict COULD_NOT_CHECK, the reason input_unreadable or issuer_unreachable, and a field named error.";
 
 #[derive(Debug, Args)]
 #[command(after_help = EXIT_CODES)]

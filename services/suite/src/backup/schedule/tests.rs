@@ -167,9 +167,12 @@ async fn unplugged_disk_gets_no_copy_and_an_upgrade_is_backed_up_in_the_data_fol
     assert!(office.schedule.report_status().skipped);
     office.assert_doctor_says("connect its disk").await;
     assert!(before_upgrade.starts_with(folder.path().join("data/backups")));
-    assert_eq!(
-        office.schedule.prepare_migration().await.unwrap(),
-        None,
-        "the first copy stays the only one"
-    );
+
+    let mut is_copied = Vec::new();
+    for _ in 0..3 {
+        office.schedule.clock.advance(time::Duration::minutes(1));
+        is_copied.push(office.schedule.prepare_migration().await.unwrap().is_some());
+    }
+    assert_eq!(is_copied, [true, true, false]);
+    assert!(before_upgrade.exists());
 }

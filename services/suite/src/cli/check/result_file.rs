@@ -18,8 +18,8 @@ pub(super) struct WorkbookArgs {
     ///
     /// With --costs and without --seller, it has only the prices, and is called LIST-prices.xlsx.
     ///
-    /// An existing file is kept: the default name gets a number, and a file that you name needs --overwrite. With --json, a
-    /// workbook is written only if you name it.
+    /// If the default name is taken, the command adds a number to it. To replace a file that you name, add --overwrite. With
+    /// --json, a workbook is written only if you name it.
     #[arg(long, value_name = "FILE")]
     result: Option<PathBuf>,
     /// Replace the file of --result if it exists.
