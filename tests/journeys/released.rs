@@ -81,6 +81,12 @@ const VERSION_0_5_0: Release = Release {
     route_count: 269,
 };
 
+const VERSION_0_6_0: Release = Release {
+    name: "0.6.0",
+    format: StorageFormat::Compact,
+    route_count: 274,
+};
+
 /// The calls that the release answered.
 #[derive(Deserialize)]
 struct RecordedCalls {
@@ -576,3 +582,4 @@ release_tests!(commit_481b2513, THIRD_RELEASE);
 release_tests!(version_0_3_0, VERSION_0_3_0);
 release_tests!(version_0_4_0, VERSION_0_4_0);
 release_tests!(version_0_5_0, VERSION_0_5_0);
+release_tests!(version_0_6_0, VERSION_0_6_0);

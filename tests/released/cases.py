@@ -101,7 +101,7 @@ def open_case(release: Release, car: Json, exporter: Json) -> str:
 
 
 def settle_finding(release: Release, car: Json, bodies: dict[str, str]) -> None:
-    """Stores a car that was declared as flooded, and an authority's settlement of that finding."""
+    """Stores a car that was declared as flooded, and an authority's settlement of that finding, and a reopened reading."""
     exporter = caller("exporter", car["exporter"]["code"])
     officer = caller("licence_officer", tenant="commerce")
     car["facts"]["vehicle.damage"] = ["flood"]
@@ -115,8 +115,12 @@ def settle_finding(release: Release, car: Json, bodies: dict[str, str]) -> None:
     release.wait(exporter, case, "NEEDS_INFORMATION")
 
     entries = release.send(officer, "GET", f"{case}/history")["answer"]["entries"]
-    (entry_id,) = (entry["entryId"] for entry in entries if entry.get("callerCanSettle"))
+    (entry_id,) = (entry["entryId"] for entry in entries if entry["kind"] == "FINDING")
     release.post(officer, f"{case}/history:settle", {"entry_id": entry_id, "reason": "It was another car's flood."})
+
+    reading = {"entry_id": entries[0]["entryId"], "reason": "The reading was mistyped."}
+    release.post(officer, f"{case}/history:settle", reading)
+    release.post(officer, f"{case}/history:reopen", {**reading, "reason": "The reading was right after all."})
     release.read(officer, f"{case}/history")
 
 

@@ -125,8 +125,8 @@ class ChangedSales:
         clauses = {"after_sales": {"zh": "卖方供应配件。", "en": "The Seller supplies parts."}}
         release.post(EXPORTER, "/v1/company:save", {"company": {"clauses": clauses}, "update_mask": "clauses"})
 
-        car = load_dossier(self.dossiers, "11-ng-sedan-by-sea")
-        contract_id = self.create_contract(car, "Lagos Sample Motors")
+        car = load_dossier(self.dossiers, "43-jo-chinese-specification")
+        contract_id = self.create_contract(car, "Aqaba Sample Motors")
         case_id = self.add_car(contract_id, car, "contract revised", "8000")
         inspect(release, car, EXPORTER, self.bodies)
 
