@@ -44,7 +44,7 @@ fn each_clause_is_followed_by_its_translation_and_both_seals_share_the_last_page
             "The Buyer repairs",
         ];
         assert!(order.map(position).is_sorted(), "{lines:?}");
-        let closing = &lines[position("以中文为准")..position("买方（签字")];
+        let closing = &lines[position("车辆出口须取得")..position("买方（签字")];
         assert!(contains_text(closing, "卖方（签字") && !contains_text(closing, "Стр."));
         assert!(!contains_text(&lines, "其他条款"));
     }

@@ -65,12 +65,15 @@ fn path_parameter_name(name: &str) -> String {
 
 /// Builds the OpenAPI operation for one REST binding of a method. Members that do not apply are left out.
 fn build_operation(method: &ApiMethod, binding: &HttpBinding) -> Value {
-    let is_primary = method
+    let index = method
         .bindings
-        .first()
-        .is_some_and(|first| std::ptr::eq(first, binding));
-    // Operation ids must be unique, so a method's second binding gets a suffix.
-    let suffix = if is_primary { "" } else { "_2" };
+        .iter()
+        .position(|other| std::ptr::eq(other, binding));
+    // Operation ids must be unique, so a method's further bindings are numbered from 2.
+    let suffix = match index {
+        None | Some(0) => String::new(),
+        Some(index) => format!("_{}", index + 1),
+    };
     let parameters = build_parameters(method, binding);
     let body = || {
         json!({ "required": true, "content": { "application/json": {
