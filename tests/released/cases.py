@@ -101,7 +101,7 @@ def open_case(release: Release, car: Json, exporter: Json) -> str:
 
 
 def settle_finding(release: Release, car: Json, bodies: dict[str, str]) -> None:
-    """Stores a car that was declared as flooded, and an authority's settlement of that finding, and a reopened reading."""
+    """Stores a car that was declared as flooded, the settlement of that finding, and a reopened reading."""
     exporter = caller("exporter", car["exporter"]["code"])
     officer = caller("licence_officer", tenant="commerce")
     car["facts"]["vehicle.damage"] = ["flood"]

@@ -13,7 +13,9 @@ CAR_FIELDS += ["caseState", "batchId", "licenceNumber", "certificateId", "certif
 CAR_FIELDS += ["invoiceNumbers"]
 # Without VIN and stage, because a later version may follow a link from a closed case to its successor.
 BUYER_VIEW_FIELDS = ["language", "exporterName", "destination", "expireTime", "files"]
-SIGNED_CONTRACT = b"%PDF-1.7\n1 0 obj << >> stream\nBT (A signed contract) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n"
+SIGNED_CONTRACT = (
+    b"%PDF-1.7\n1 0 obj << >> stream\nBT (A signed contract) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n"
+)
 
 
 class ChangedSales:
