@@ -10,6 +10,7 @@ mod manifests;
 mod migrations;
 mod paths;
 mod shape;
+mod tables;
 mod tree;
 
 use std::fmt;
@@ -70,6 +71,12 @@ fn service_layers_depend_in_one_direction() {
 #[test]
 fn features_depend_in_one_direction() {
     assert_no_violations(features::check_feature_imports(&all_sources()));
+}
+
+#[test]
+fn each_table_of_clearance_has_one_owner() {
+    assert_no_violations(tables::check_every_table_is_listed(workspace_root()));
+    assert_no_violations(tables::check_table_access(&all_sources()));
 }
 
 #[test]

@@ -33,6 +33,7 @@ use crate::licences::store::LicenceStore;
 use crate::manufacturers::Manufacturers;
 use crate::papers::service::Papers;
 use crate::papers::store::PaperStore;
+use crate::papers::store::sale_records::StoredSales;
 use crate::peers::{PeerClients, Peers};
 use crate::sales::service::Sales;
 use crate::sales::store::SaleStore;
@@ -121,6 +122,7 @@ impl Services {
 
         let judge = Arc::new(Judge {
             store: case_store.clone(),
+            sales: Box::new(StoredSales::new(&case_store)),
             callers: Arc::clone(&callers),
             peers: peers.clone(),
             clock: clock.clone(),

@@ -3,6 +3,8 @@
 mod copies;
 pub(crate) mod issuing;
 pub(crate) mod register;
+pub(crate) mod sale_records;
+mod scans;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -106,29 +108,6 @@ impl PaperStore {
     pub(crate) async fn record_print(&self, new: &NewPrint) -> Result<()> {
         storage::transaction!(self.db, storage::Error, |tx| {
             save_print(tx, new, &new.print).await
-        })
-    }
-
-    pub(crate) async fn record_print_scan(
-        &self,
-        tenant: &Tenant,
-        number: &str,
-        sha256: &str,
-        now: OffsetDateTime,
-    ) -> Result<()> {
-        const SAVE: &str = "
-            update paper_prints
-            set scan_sha256 = $3, scanned_at = $4
-            where number = $1 and tenant_id = $2 and (scan_sha256 is null or scan_sha256 <> $3)";
-
-        storage::transaction!(self.db, storage::Error, |tx| {
-            execute!(&mut *tx, |c| sqlx::query(SAVE)
-                .bind(number)
-                .bind(tenant.as_str())
-                .bind(sha256)
-                .bind(Instant(now))
-                .execute(&mut **c))?;
-            Ok(())
         })
     }
 

@@ -3,8 +3,8 @@
 pub(crate) mod amendment;
 mod erasure;
 
-use tongguan_storage::{self as storage, Database, Result, StorageFormat, Tx, execute, sqlx};
-use tongguan_vocabulary::{Ids, Tenant, Vin};
+use tongguan_storage::{self as storage, Database, Result, StorageFormat, Tx};
+use tongguan_vocabulary::Ids;
 use uuid::Uuid;
 
 use crate::buyer_links::store::end_links_of_case;
@@ -12,7 +12,7 @@ use crate::cases::domain::sale::SoldCars;
 use crate::cases::domain::{Case, State};
 use crate::cases::store::case::lock_case;
 use crate::cases::store::file_owners::move_file_owners;
-use crate::cases::store::sales::lock_sales;
+use crate::cases::store::sales::{lock_sales, record_corrected_vin};
 use crate::cases::store::write::{withdraw_unless_in_batch, write_case};
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext};
 use crate::error::Error;
@@ -233,36 +233,4 @@ async fn leave_continued_sale(tx: &mut Tx, write: &SaleWrite<'_>) -> Result<Chan
         end_links_of_case(tx, &context.tenant, case.id, None, context.at).await?;
     }
     Ok(ChangedSale::ContinuesElsewhere)
-}
-
-/// Lets the cases of a sale find their car under its new VIN.
-async fn record_corrected_vin(
-    tx: &mut Tx,
-    tenant: &Tenant,
-    old: &Case,
-    cases_of_sale: &[Uuid],
-    vin: Vin,
-) -> Result<()> {
-    const INSERT: &str = "
-        insert into corrected_vins (tenant_id, exporter, vin, case_id)
-        values ($1, $2, $3, $4)
-        on conflict (tenant_id, case_id) do update set vin = excluded.vin";
-    const FORWARD: &str =
-        "update corrected_vins set vin = $3 where tenant_id = $1 and exporter = $2 and vin = $4";
-
-    for case_id in cases_of_sale {
-        execute!(&mut *tx, |c| sqlx::query(INSERT)
-            .bind(tenant.as_str())
-            .bind(&old.exporter.code)
-            .bind(vin.as_str())
-            .bind(*case_id)
-            .execute(&mut **c))?;
-    }
-    execute!(&mut *tx, |c| sqlx::query(FORWARD)
-        .bind(tenant.as_str())
-        .bind(&old.exporter.code)
-        .bind(vin.as_str())
-        .bind(old.vin.as_str())
-        .execute(&mut **c))?;
-    Ok(())
 }

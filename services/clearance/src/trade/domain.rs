@@ -30,6 +30,7 @@ pub use self::price::{Price, PriceError};
 use crate::cases::domain::case::{
     Case, DeclaredFacts, Exporter, ExporterKind, Trip, is_about_sale,
 };
+use crate::cases::domain::current_judgement::{CurrentContract, PlannedTrip};
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::named_enum::named_enum;
 use crate::cases::domain::state_chart::State;
@@ -265,6 +266,21 @@ impl Contract {
             (Fact::Incoterm.name(), text_or_null(&self.incoterm)),
             (Fact::Currency.name(), text_or_null(&self.currency)),
         ])
+    }
+}
+
+impl From<&Contract> for CurrentContract {
+    fn from(contract: &Contract) -> Self {
+        let mut buyer_facts = contract.buyer_and_price_term_facts();
+        buyer_facts.retain(|name, value| !PRICE_FACTS.contains(&name.as_str()) && !value.is_null());
+
+        Self {
+            trip: contract
+                .departure
+                .zip(contract.arrival)
+                .map(|(departure, arrival)| PlannedTrip { departure, arrival }),
+            buyer_facts,
+        }
     }
 }
 

@@ -147,16 +147,11 @@ impl Trade {
         let contract_ids: Vec<Uuid> = contract_ids.into_iter().collect();
         let contracts = self.store.find_contracts(tenant, &contract_ids).await?;
 
-        let exporters: BTreeSet<String> = cases
-            .iter()
-            .map(|case| case.exporter.code.clone())
-            .collect();
-        let mut companies = BTreeMap::new();
-        for code in exporters {
-            if let Some(company) = self.store.find_company(tenant, &code).await? {
-                companies.insert(code, company);
-            }
-        }
+        let exporters = cases.iter().map(|case| case.exporter.code.as_str());
+        let companies = self
+            .store
+            .find_companies(tenant, exporters.collect())
+            .await?;
 
         let mut entered = self.store.find_paper_values(tenant, &distinct_ids).await?;
         // These are stored before an edit, and read last, so no edit is seen without them.

@@ -32,12 +32,10 @@ impl Worker {
         let cases: Vec<&Case> = claimed.iter().map(|(_, tracked)| &tracked.case).collect();
         let standings = futures::try_join!(
             self.case_store.find_compliance_of_cases(tenant, &cases),
-            self.case_store.find_admitted_bars(tenant, &cases),
+            self.judge.sales.find_terms(tenant, &cases),
         );
         let standings = match standings {
-            Ok((compliance_statuses, admitted_bars)) => {
-                compliance_statuses.into_iter().zip(admitted_bars)
-            }
+            Ok((compliance_statuses, terms)) => compliance_statuses.into_iter().zip(terms),
             Err(error) => {
                 tracing::warn!(%error, "the standings of exporters could not be read; their cases are tried again when their leases end");
                 return 0;
@@ -54,9 +52,9 @@ impl Worker {
 
         let mut in_progress: Vec<CaseInProgress> =
             claimed.into_iter().map(CaseInProgress::new).collect();
-        for (progress, (compliance, admitted_bars)) in in_progress.iter_mut().zip(standings) {
+        for (progress, (compliance, terms)) in in_progress.iter_mut().zip(standings) {
             progress.update.tracked.case.compliance = compliance;
-            progress.update.tracked.case.admitted_bars = admitted_bars;
+            progress.update.tracked.case.admitted_bars = terms.admitted_bars;
             let begun = progress.start_gathering();
             progress.ok_or_mark_failed(begun);
         }

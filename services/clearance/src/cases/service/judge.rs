@@ -14,11 +14,13 @@ use tongguan_vocabulary::{Clock, Ids};
 
 use super::callers::Callers;
 use crate::cases::store::CaseStore;
+use crate::cases::store::sale_records::SaleRecords;
 use crate::peers::PeerClients;
 
 /// Reads the evidence of cases and judges them. The caller stores the result.
 pub(crate) struct Judge {
     pub(crate) store: CaseStore,
+    pub(crate) sales: Box<dyn SaleRecords>,
     pub(crate) callers: Arc<Callers>,
     pub(crate) peers: PeerClients,
     pub(crate) clock: Clock,

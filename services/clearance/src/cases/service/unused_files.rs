@@ -30,6 +30,11 @@ impl DocumentFiles {
             .list_unattached_files(&caller.tenant, exporter, self.clock.now() - MIN_AGE)
             .await?;
 
+        let hashes: Vec<&str> = files.iter().map(|file| file.sha256.as_str()).collect();
+        let sales = &self.cases.judge.sales;
+        let scans = sales.select_scans(&caller.tenant, &hashes).await?;
+        files.retain(|file| !scans.contains(&file.sha256));
+
         // The documents of a case are packed, so SQL cannot search them.
         let filter = CaseFilter {
             exporter: exporter.to_owned(),

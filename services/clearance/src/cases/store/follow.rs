@@ -13,6 +13,7 @@ use super::ISSUER;
 use super::case_keys::key_columns;
 use super::claim::CaseClaim;
 use super::work::WorkQueue;
+use crate::cases::domain::Case;
 use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
 use crate::failpoints::{transaction, with_fail_points};
 
@@ -249,4 +250,21 @@ pub(crate) async fn mark_for_reevaluation(
         })?;
     }
     Ok(marked_count)
+}
+
+/// Marks the car's other open cases for re-evaluation. Issuing locks the same rows before it reads the stop orders. So it either sees
+/// the new stop order, or commits first and has its certificate suspended.
+pub(crate) async fn mark_other_cases_for_reevaluation(tx: &mut Tx, case: &Case) -> Result<()> {
+    const MARK: &str = "
+        update case_work
+        set asked = asked + 1
+        where (tenant_id, case_id) in (
+            select tenant_id, id
+            from cases
+            where vin = $1 and state <> 'DRAFT' and open_case and id <> $2)";
+    execute!(&mut *tx, |connection| sqlx::query(MARK)
+        .bind(case.vin.as_str())
+        .bind(case.id)
+        .execute(&mut **connection))?;
+    Ok(())
 }

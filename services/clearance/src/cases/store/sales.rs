@@ -227,6 +227,38 @@ pub(crate) async fn choose_sales(
         .collect())
 }
 
+/// Points the sale's cases to the new VIN in `corrected_vins`.
+pub(crate) async fn record_corrected_vin(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    old: &Case,
+    cases_of_sale: &[Uuid],
+    vin: Vin,
+) -> Result<()> {
+    const INSERT: &str = "
+        insert into corrected_vins (tenant_id, exporter, vin, case_id)
+        values ($1, $2, $3, $4)
+        on conflict (tenant_id, case_id) do update set vin = excluded.vin";
+    const FORWARD: &str =
+        "update corrected_vins set vin = $3 where tenant_id = $1 and exporter = $2 and vin = $4";
+
+    for case_id in cases_of_sale {
+        execute!(&mut *tx, |c| sqlx::query(INSERT)
+            .bind(tenant.as_str())
+            .bind(&old.exporter.code)
+            .bind(vin.as_str())
+            .bind(*case_id)
+            .execute(&mut **c))?;
+    }
+    execute!(&mut *tx, |c| sqlx::query(FORWARD)
+        .bind(tenant.as_str())
+        .bind(&old.exporter.code)
+        .bind(vin.as_str())
+        .bind(old.vin.as_str())
+        .execute(&mut **c))?;
+    Ok(())
+}
+
 async fn read_and_store_sales(
     tx: &mut Tx,
     tenant: &Tenant,

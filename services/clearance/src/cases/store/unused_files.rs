@@ -7,7 +7,7 @@ use tongguan_vocabulary::Tenant;
 use super::document_files::{DocumentFile, DocumentFileStore};
 
 impl DocumentFileStore {
-    /// The files that no submission, paper or shipping document names, the largest first. A draft may still name them.
+    /// The files that no submission or shipping document names, the largest first. A draft or a print may still name them.
     pub(crate) async fn list_unattached_files(
         &self,
         tenant: &Tenant,
@@ -19,7 +19,6 @@ impl DocumentFileStore {
             from unattached_files u
             join document_files f on f.tenant_id = u.tenant_id and f.exporter = u.exporter and f.sha256 = u.sha256
             where u.tenant_id = $1 and u.exporter = $2 and f.stored_at < $3
-              and f.sha256 not in (select scan_sha256 from paper_prints where tenant_id = $1 and scan_sha256 is not null)
               and f.sha256 not in (select body ->> 'sha256' from filed_documents where tenant_id = $1)
             order by f.size_bytes desc, f.sha256";
 

@@ -130,18 +130,15 @@ impl Licences {
             .case_store
             .find_compliance_of_cases(tenant, &case_refs)
             .await?;
-        let admitted_bars = self
-            .case_store
-            .find_admitted_bars(tenant, &case_refs)
-            .await?;
+        let terms = self.judge.sales.find_terms(tenant, &case_refs).await?;
         let changed: Vec<Uuid> = cases
             .into_iter()
-            .zip(compliance_statuses.into_iter().zip(admitted_bars))
-            .filter(|(case, (compliance, admitted_bars))| {
+            .zip(compliance_statuses.into_iter().zip(terms))
+            .filter(|(case, (compliance, terms))| {
                 case.application_date() != Some(day)
                     || case.has_unjudged_trip
                     || case.compliance != *compliance
-                    || case.admitted_bars != *admitted_bars
+                    || case.admitted_bars != terms.admitted_bars
             })
             .map(|(case, _)| case.id)
             .collect();

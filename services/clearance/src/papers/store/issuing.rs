@@ -17,6 +17,7 @@ use crate::papers::domain::history::{IssueHistory, IssuedPaper};
 use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber};
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::store::clauses::copy_clauses_to_contract;
+use crate::trade::store::entered::forget_entered_value;
 use crate::trade::store::number_series::LockedSeries;
 use crate::trade::store::restored_numbers::SeriesKind;
 
@@ -224,7 +225,6 @@ async fn mark_as_void(
         on conflict (tenant_id, paper_id) do update
         set voided_at = excluded.voided_at, void_reason = excluded.void_reason
         where paper_marks.voided_at is null";
-    const FORGET_NUMBER: &str = "delete from paper_values where tenant_id = $1 and case_id = $2 and name = $3 and value = $4";
 
     execute!(&mut *tx, |c| sqlx::query(MARK)
         .bind(tenant.as_str())
@@ -233,14 +233,11 @@ async fn mark_as_void(
         .bind(reason)
         .execute(&mut **c))?;
 
-    if paper.kind.uses_up_its_number() {
+    if paper.kind.uses_up_its_number()
+        && let Some(name) = paper.kind.number_name()
+    {
         for case_id in &paper.cars {
-            execute!(&mut *tx, |c| sqlx::query(FORGET_NUMBER)
-                .bind(tenant.as_str())
-                .bind(*case_id)
-                .bind(paper.kind.number_name())
-                .bind(&paper.mark.number)
-                .execute(&mut **c))?;
+            forget_entered_value(tx, tenant, *case_id, name, &paper.mark.number).await?;
         }
     }
     Ok(())

@@ -1,6 +1,6 @@
 //! Commits an officer's decision together with the case, its certificate and the stop orders of its car.
 
-use tongguan_storage::{IdempotentRequest, Result, Tx, execute, on};
+use tongguan_storage::{IdempotentRequest, Result, Tx, on};
 use uuid::Uuid;
 
 use super::SupervisionStore;
@@ -8,7 +8,7 @@ use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::domain::{Case, sandbox};
 use crate::cases::store::case::lock_case;
 use crate::cases::store::document_files::read_stored_hashes;
-use crate::cases::store::follow::mark_for_reevaluation;
+use crate::cases::store::follow::{mark_for_reevaluation, mark_other_cases_for_reevaluation};
 use crate::cases::store::settlements::{insert_settlement, reopen_settlements};
 use crate::cases::store::stop_orders::{read_stop_orders, save_stop_order};
 use crate::cases::store::write::write_case;
@@ -196,21 +196,4 @@ impl SupervisionStore {
         }
         Ok(event)
     }
-}
-
-/// Marks the car's other open cases for re-evaluation. Issuing locks the same rows before it reads the stop orders. So it either sees
-/// the new stop order, or commits first and has its certificate suspended.
-async fn mark_other_cases_for_reevaluation(tx: &mut Tx, case: &Case) -> Result<()> {
-    const MARK: &str = "
-        update case_work
-        set asked = asked + 1
-        where (tenant_id, case_id) in (
-            select tenant_id, id
-            from cases
-            where vin = $1 and state <> 'DRAFT' and open_case and id <> $2)";
-    execute!(&mut *tx, |connection| sqlx::query(MARK)
-        .bind(case.vin.as_str())
-        .bind(case.id)
-        .execute(&mut **connection))?;
-    Ok(())
 }

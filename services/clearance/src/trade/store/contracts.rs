@@ -1,6 +1,6 @@
 //! Companies and their contracts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sqlx::types::Json;
 use tongguan_storage::{
@@ -134,14 +134,36 @@ impl TradeStore {
         tenant: &Tenant,
         code: &str,
     ) -> Result<Option<Company>> {
-        const READ: &str = "select body from companies where tenant_id = $1 and code = $2";
+        Ok(self
+            .find_companies(tenant, [code].into())
+            .await?
+            .remove(code))
+    }
 
-        let company: Option<Json<Company>> = on!(&self.db, |pool| sqlx::query_scalar(READ)
-            .bind(tenant.as_str())
-            .bind(code)
-            .fetch_optional(pool)
-            .await)?;
-        Ok(company.map(|company| company.0))
+    /// The stored companies with these credit codes, by their codes.
+    pub(crate) async fn find_companies(
+        &self,
+        tenant: &Tenant,
+        codes: BTreeSet<&str>,
+    ) -> Result<BTreeMap<String, Company>> {
+        const READ: &str = "select body from companies where tenant_id = ";
+
+        let mut companies = BTreeMap::new();
+        for chunk in chunks(&Vec::from_iter(codes)) {
+            let rows: Vec<Json<Company>> = build_query!(
+                &self.db,
+                READ,
+                |query| {
+                    query.push_bind(tenant.as_str()).push(" and code in (");
+                    push_list(&mut query, chunk.iter().copied());
+                },
+                |pool| query.build_query_scalar().fetch_all(pool).await
+            )?;
+            for Json(company) in rows {
+                companies.insert(company.code.clone(), company);
+            }
+        }
+        Ok(companies)
     }
 
     /// The tenant's company, if it has exactly one.
@@ -252,6 +274,24 @@ impl TradeStore {
             }
         }
         Ok(contracts)
+    }
+
+    /// Today's contract of each of these cases that has one.
+    pub(crate) async fn find_contracts_of_cases(
+        &self,
+        tenant: &Tenant,
+        case_ids: &[Uuid],
+    ) -> Result<BTreeMap<Uuid, Contract>> {
+        let terms = self.find_car_terms(tenant, case_ids).await?;
+        let ids: BTreeSet<Uuid> = terms.values().filter_map(|terms| terms.contract).collect();
+        let contracts = self.find_contracts(tenant, &Vec::from_iter(ids)).await?;
+
+        Ok(terms
+            .into_iter()
+            .filter_map(|(case_id, terms)| {
+                Some((case_id, contracts.get(&terms.contract?)?.clone()))
+            })
+            .collect())
     }
 
     /// Lists the contracts before an id, newest first.

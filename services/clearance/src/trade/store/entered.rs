@@ -84,3 +84,24 @@ pub(crate) async fn save_entered_values(
     }
     Ok(())
 }
+
+/// Deletes an entered value of a case, unless the clerk has entered another one since.
+pub(crate) async fn forget_entered_value(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    case_id: Uuid,
+    name: &str,
+    value: &str,
+) -> Result<()> {
+    const DELETE: &str = "
+        delete from paper_values
+        where tenant_id = $1 and case_id = $2 and name = $3 and value = $4";
+
+    execute!(&mut *tx, |c| sqlx::query(DELETE)
+        .bind(tenant.as_str())
+        .bind(case_id)
+        .bind(name)
+        .bind(value)
+        .execute(&mut **c))?;
+    Ok(())
+}

@@ -147,23 +147,18 @@ impl Judge {
         let stop_orders = self.current_stop_orders(tenant, cases).await?;
         let reopenings = self.read_reopenings(tenant, cases).await?;
         let authorities = self.callers.authorities();
-        let mut admitted_bars = self
-            .store
-            .find_admitted_bars(tenant, cases)
-            .await?
-            .into_iter();
+        let terms = self.sales.find_terms(tenant, cases).await?;
 
         let ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
         let mut judgements = self.store.find_current_judgements(tenant, &ids).await?;
-        let licensed = cases.iter().filter(|case| case.awaits_exit_under_licence());
-        let licensed_ids: Vec<Uuid> = licensed.map(|case| case.id).collect();
-        let mut contracts = self
-            .store
-            .find_current_contracts(tenant, &licensed_ids)
-            .await?;
 
         let mut current = Vec::with_capacity(cases.len());
-        for ((case, vehicle), compliance) in cases.iter().zip(vehicles).zip(compliance_statuses) {
+        for (((case, vehicle), compliance), terms) in cases
+            .iter()
+            .zip(vehicles)
+            .zip(compliance_statuses)
+            .zip(terms)
+        {
             let mut blockers = stop_order::find_stop_order_and_registry_blockers(
                 &stop_orders,
                 tenant,
@@ -181,7 +176,7 @@ impl Judge {
                 !case.is_certificate_used || blocker.kind != BlockerKind::Exported
             });
 
-            let mut contract = contracts.remove(&case.id).unwrap_or_default();
+            let mut contract = terms.contract;
             contract
                 .buyer_facts
                 .retain(|fact, value| case.declared.get(fact) != Some(value));
@@ -194,7 +189,7 @@ impl Judge {
                     ..GatheredEvidence::default()
                 },
                 compliance,
-                admitted_bars: admitted_bars.next().unwrap_or_default(),
+                admitted_bars: terms.admitted_bars,
                 planned_trip: contract.trip.filter(|trip| trip.differs_from(case)),
                 changed_buyer_facts: contract.buyer_facts,
                 stored_judgement: judgements.remove(&case.id),
