@@ -20,6 +20,7 @@ pub mod evidence;
 pub mod exit;
 pub mod facts;
 pub mod findings;
+pub mod ground;
 pub mod journal;
 pub mod judgement;
 pub mod maintenance_printout;

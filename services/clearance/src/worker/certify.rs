@@ -11,6 +11,7 @@ use uuid::Uuid;
 
 use super::{MAX_CONCURRENT, Worker, group_by_tenant};
 use crate::cases::domain::decision::ChangeAfterDecision;
+use crate::cases::domain::ground::Ground;
 use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::service::judge::judging::Purpose;
@@ -330,9 +331,7 @@ impl Worker {
             .iter()
             .filter(|pending| outcome.already_exported.contains(&pending.claim.id))
         {
-            let change = ChangeAfterDecision::export_ban(
-                "the vehicle has another certificate, or left under one".to_owned(),
-            );
+            let change = ChangeAfterDecision::export_ban(Ground::OtherCertificate);
             self.reopen_case(&pending.claim, &change).await?;
         }
 

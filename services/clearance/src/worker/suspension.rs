@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::Worker;
 use crate::cases::domain::Case;
 use crate::cases::domain::decision::ChangeAfterDecision;
+use crate::cases::domain::ground::Ground;
 use crate::cases::service::judge::reevaluation::ApprovedCase;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::claim::CaseClaim;
@@ -39,13 +40,14 @@ impl Worker {
             .exit
             .as_ref()
             .map_or_else(|| day_in_china(used_at), |exit| exit.date);
-        let too_early = (day < exit_day).then(|| {
-            format!("the vehicle was deregistered on {day}, before it left on {exit_day}")
+        let too_early = (day < exit_day).then_some(Ground::DeregisteredBeforeExit {
+            deregistered: day,
+            exit: exit_day,
         });
-        if let Some(reason) = too_early.or_else(|| find_doubt_about_exit(case, &certificate_state))
+        if let Some(ground) = too_early.or_else(|| find_doubt_about_exit(case, &certificate_state))
         {
             return self
-                .suspend_case(claim, case, &ChangeAfterDecision::from(reason))
+                .suspend_case(claim, case, &ChangeAfterDecision::question(ground))
                 .await;
         }
 

@@ -14,6 +14,7 @@ use uuid::Uuid;
 use super::certify::CertifiableCase;
 use super::{Worker, expire_reservation_or_certificate};
 use crate::cases::domain::decision::ChangeAfterDecision;
+use crate::cases::domain::ground::Ground;
 use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::reconcile::tests::sample_case;
 use crate::cases::domain::{Case, Event, State};
@@ -158,7 +159,9 @@ async fn late_review_does_not_undo_a_reinstatement() {
     };
 
     for (reason, stays_usable) in [("settled", true), ("new", false)] {
-        let change = ChangeAfterDecision::from(reason.to_owned());
+        let change = ChangeAfterDecision::question(Ground::Blocker {
+            text: reason.to_owned(),
+        });
         worker
             .suspend_case(&claim, &as_judged, &change)
             .await

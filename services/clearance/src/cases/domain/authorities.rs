@@ -6,6 +6,7 @@ use super::car_history::CarHistory;
 use super::car_history::timeline::HistoryEntry;
 use super::case::Case;
 use super::decision::{ChangeAfterDecision, DecisionOutcome, ENGINE};
+use super::ground::Ground;
 
 /// The authorities of an installation.
 #[derive(Debug, Clone)]
@@ -89,6 +90,5 @@ pub fn find_ban_overridden_without_authority(
         None => authorities.is_authority(tenant) || !case.offices.is_empty(),
     };
 
-    let reason = "officers of the exporter's tenant overrode a legal ban, which only an authority's officers can lift";
-    (!is_by_authority).then(|| ChangeAfterDecision::export_ban(reason.to_owned()))
+    (!is_by_authority).then(|| ChangeAfterDecision::export_ban(Ground::BanOverridden))
 }

@@ -9,6 +9,7 @@ use tongguan_vocabulary::evidence::{BanKind, BanOrigin};
 use super::case::Case;
 use super::decision::ChangeAfterDecision;
 use super::evidence::VehicleEvidence;
+use super::ground::Ground;
 use super::named_enum::named_enum;
 use super::reason::{BilingualSentence, Reason, ReasonSeverity};
 use super::report_number::explain_shared_number;
@@ -368,10 +369,11 @@ pub fn change_caused_by_blockers(
 
     let refusing = blockers.iter().find(|blocker| blocker.refuses_export());
     let gravest = refusing.or(blockers.first())?;
+    let text = gravest.to_reason(case).rule.en;
     Some(ChangeAfterDecision {
-        reason: gravest.to_reason(case).rule.en,
         bans_export: gravest.refuses_export(),
         blockers,
+        ..ChangeAfterDecision::question(Ground::Blocker { text })
     })
 }
 

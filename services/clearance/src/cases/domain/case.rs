@@ -4,6 +4,7 @@ mod agents;
 mod deregistration;
 mod disputes;
 mod expiry;
+mod invalid_decision;
 mod steps;
 mod taking_back;
 mod vehicle_summary;
@@ -18,10 +19,11 @@ use uuid::Uuid;
 
 use super::blocker::ExportBlocker;
 use super::correction::{Correction, PastSubmission};
-use super::decision::{ChangeAfterDecision, Decision, DecisionOutcome};
+use super::decision::{Decision, DecisionOutcome};
 use super::document::{Document, DocumentKind};
 use super::earlier_evidence::EarlierEvidence;
 use super::exit::VehicleExit;
+use super::ground::Ground;
 use super::journal::JournalEntry;
 use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
 use super::verdict::EvidenceOrigin;
@@ -252,9 +254,12 @@ pub struct Case {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[serde(rename = "overridden")]
     pub override_proposal: Option<OverrideProposal>,
-    /// Why the decision no longer holds.
+    /// Why the decision no longer holds, as the sentence that people read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub suspended_because: Option<String>,
+    /// The grounds from which that sentence was made; empty if version 0.6.0 or earlier wrote the case.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub grounds: Vec<Ground>,
     /// True if that reason forbids the export. Then no officer can release the vehicle while the reason applies.
     #[serde(default)]
     pub barred: bool,
@@ -390,6 +395,7 @@ impl Case {
             retry_wait: None,
             override_proposal: None,
             suspended_because: None,
+            grounds: Vec::new(),
             barred: false,
             blockers: Vec::new(),
             late_blockers: Vec::new(),
@@ -443,9 +449,7 @@ impl Case {
             self.applied_on = None;
         }
         if matches!(event, Event::Reinstate | Event::Submit) {
-            self.suspended_because = None;
-            self.barred = false;
-            self.late_blockers.clear();
+            self.clear_change_after_decision();
         }
 
         if matches!(
@@ -484,13 +488,6 @@ impl Case {
             used: self.is_certificate_used,
             left: self.exit.is_some(),
         }
-    }
-
-    /// Records why the decision no longer holds.
-    pub fn record_change_after_decision(&mut self, change: &ChangeAfterDecision) {
-        self.suspended_because = Some(change.reason.clone());
-        self.barred = change.bans_export;
-        self.late_blockers.clone_from(&change.blockers);
     }
 
     /// True if the case has a certificate, and its exit is not recorded yet.

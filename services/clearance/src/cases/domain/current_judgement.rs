@@ -12,9 +12,6 @@ use super::evidence::{FactMap, RuleReason, RulesEvaluation};
 use super::verdict::RuleEffect;
 use super::{Case, State};
 
-/// The beginning of the reason for which a certificate is suspended after the last day to ship.
-const MISSED_LAST_DAY: &str = "the destination admits this car only if it was shipped by ";
-
 /// The events that come no earlier than the arrival.
 const EVENTS_AT_DESTINATION: [Fact; 5] = [
     Fact::Arrival,
@@ -150,23 +147,9 @@ fn list_conditions(reasons: &[Reason]) -> impl Iterator<Item = &RuleReason> {
         .filter(|rule| is_condition(rule))
 }
 
-/// The reason for which a certificate is suspended after this day.
-pub fn describe_missed_last_day(last_day: Date) -> String {
-    format!("{MISSED_LAST_DAY}{last_day}")
-}
-
 impl Case {
     /// True from the licence until the certificate is used. Such a case keeps its trip, whatever its contract plans.
     pub fn awaits_exit_under_licence(&self) -> bool {
         (self.state == State::Licensed || self.is_certified()) && !self.is_certificate_used
-    }
-
-    /// The last day to ship, if nothing but its passing has suspended the certificate.
-    pub fn missed_last_day(&self) -> Option<Date> {
-        let day = self
-            .suspended_because
-            .as_ref()?
-            .strip_prefix(MISSED_LAST_DAY)?;
-        tongguan_vocabulary::parse_day(day)
     }
 }

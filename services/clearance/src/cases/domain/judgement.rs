@@ -16,12 +16,13 @@ use tongguan_vocabulary::{PartialDate, Tenant};
 
 use super::case::{Case, VehicleSummary, is_about_sale};
 use super::correction::{ChangedValues, Correction, CorrectionStatus};
-use super::current_judgement::{CurrentJudgement, PlannedTrip, describe_missed_last_day};
+use super::current_judgement::{CurrentJudgement, PlannedTrip};
 use super::decision::{
     ChangeAfterDecision, Decision, DecisionInput, DecisionOutcome, DecisionResult, ENGINE, Reason,
     ReasonSeverity, decide_case, find_change_after_decision,
 };
 use super::evidence::{FactMap, GatheredEvidence, RuleReason, RulesEvaluation};
+use super::ground::Ground;
 use super::reconcile::Reconciliation;
 use super::{checks, sandbox};
 use approval::CaseStamp;
@@ -77,7 +78,10 @@ pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
     let change = decision.and_then(|decision| find_change_after_decision(decision, gathered));
     let mut judgement = Judgement {
         stamp: CaseStamp::of(case),
-        objections: change.into_iter().map(Objection::from_change).collect(),
+        objections: change
+            .into_iter()
+            .flat_map(Objection::from_change)
+            .collect(),
         blocker: input.blocker.cloned(),
         evaluation: None,
         vehicle: VehicleSummary::from_evidence(gathered),
@@ -205,16 +209,10 @@ fn find_new_reasons(
         .any(|reason| reason.severity == ReasonSeverity::Refuses);
     let is_unnamed_ban = result.outcome == DecisionOutcome::Refused && !names_ban;
     if is_unnamed_ban && !decision.is_some_and(Decision::is_prohibited) {
-        objections.push(Objection::new(
-            Weight::Ban,
-            "the rules prohibit this export now",
-        ));
+        objections.push(Objection::new(Weight::Ban, Ground::UnnamedBan));
     }
     if objections.is_empty() && decision.is_some_and(|decision| decision.decided_by == ENGINE) {
-        objections.push(Objection::new(
-            Weight::OneOfficer,
-            "the rules ask for more than they did",
-        ));
+        objections.push(Objection::new(Weight::OneOfficer, Ground::UnnamedQuestion));
     }
     objections
 }
@@ -237,7 +235,7 @@ fn find_missed_shipping_day(case: &Case, result: &DecisionResult, day: Date) -> 
     let awaits_shipping = case.is_certified() && !case.is_certificate_used;
     let has_moved = decided_last_day.is_none_or(|decided| last_day < decided);
     (awaits_shipping && has_moved && last_day < day)
-        .then(|| Objection::new(Weight::Ban, describe_missed_last_day(last_day)))
+        .then(|| Objection::new(Weight::Ban, Ground::MissedLastDay { last_day }))
 }
 
 /// Objects to values that were changed in the exporter's favour. A certificate keeps its values and its last day, so its exporter
@@ -252,8 +250,8 @@ fn find_unconfirmed_corrections(case: &Case, changed: &ChangedValues) -> Vec<Obj
         .iter()
         .filter(|correction| correction.status == CorrectionStatus::Open)
         .map(|correction| {
-            let text = format!("{} was changed in the exporter's favour", correction.fact);
-            Objection::new(Weight::Authority, text)
+            let fact = correction.fact.clone();
+            Objection::new(Weight::Authority, Ground::FavourableChange { fact })
         })
         .collect()
 }
@@ -272,8 +270,10 @@ fn find_car_unlike_its_application(
         .vehicle
         .as_ref()?
         .name_other_licensed_values(current?)?;
-    let text = format!("the car differs from its licence application in {values}");
-    Some(Objection::new(Weight::Authority, text))
+    Some(Objection::new(
+        Weight::Authority,
+        Ground::UnlikeApplication { values },
+    ))
 }
 
 impl Judgement {
@@ -289,9 +289,14 @@ impl Judgement {
         }
 
         let mut sentences = objection::describe_objections(&open);
-        sentences.extend(blocker.map(|change| change.reason.clone()));
+        let mut grounds: Vec<Ground> = open.into_iter().map(Objection::to_ground).collect();
+        if let Some(change) = blocker {
+            sentences.push(change.reason.clone());
+            grounds.extend(change.grounds.iter().cloned());
+        }
         Err(ChangeAfterDecision {
             reason: sentences.join("; "),
+            grounds,
             bans_export: self.find_ban().is_some(),
             blockers: blocker
                 .map(|change| change.blockers.clone())

@@ -10,6 +10,7 @@ use uuid::Uuid;
 use super::Certificates;
 use super::requests::{CorrectDeclarationRequest, DeregistrationRequest, ExitRequest};
 use crate::cases::domain::exit::VehicleExit;
+use crate::cases::domain::ground::Ground;
 use crate::cases::domain::{Case, Event};
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::AuditEvent;
@@ -191,7 +192,7 @@ impl Certificates {
                 certificate_state.and_then(|state| find_doubt_about_exit(case, state))
             {
                 return Err(Error::LicenceRule {
-                    problems: vec![FieldFault::exit_not_recorded(problem)],
+                    problems: vec![FieldFault::exit_not_recorded(problem.to_string())],
                 });
             }
 
@@ -213,13 +214,13 @@ impl Certificates {
 pub(crate) fn find_doubt_about_exit(
     case: &Case,
     certificate_state: &CertificateState,
-) -> Option<String> {
+) -> Option<Ground> {
     let number = certificate_state
         .mistyped_declaration_number()
         .filter(|_| case.exit.is_none())?;
-    Some(format!(
-        "no exit is recorded, and the certificate was used under {number}, but a declaration number has 18 digits: ask customs to record the exit or to correct the number"
-    ))
+    Some(Ground::ExitInDoubt {
+        declaration: number.to_owned(),
+    })
 }
 
 /// Rejects a date in the future, or one before `earliest`, which is the day and the description of the event that must come

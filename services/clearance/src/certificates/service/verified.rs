@@ -21,8 +21,8 @@ use super::abroad::CertificateAlert;
 use super::requests::ManifestRequest;
 use super::reservations::{find_own_reservation, office_name};
 use super::sources::Background;
-use crate::cases::domain::current_judgement::describe_missed_last_day;
 use crate::cases::domain::evidence::CarFinding;
+use crate::cases::domain::ground::Ground;
 use crate::cases::service::callers::Callers;
 use crate::cases::store::CaseStore;
 use crate::certificates::domain::car::Arrival;
@@ -235,7 +235,7 @@ impl Verifications {
             if let Some(last_day) = last_day.filter(|day| *day < day_in_china(now))
                 && let Ok(suspended) = issued
                     .state
-                    .suspend(&describe_missed_last_day(last_day), now)
+                    .suspend(&Ground::MissedLastDay { last_day }.to_string(), now)
             {
                 issued.state = suspended;
             }

@@ -247,7 +247,7 @@ impl<'a> DecidingOfficers<'a> {
 
         let questions = judgement.open_objections(case);
         let name_questions_for = |officers: Weight| {
-            let names: Vec<&str> = questions
+            let names: Vec<String> = questions
                 .iter()
                 .filter(|question| question.weight() <= officers)
                 .map(|question| question.name())

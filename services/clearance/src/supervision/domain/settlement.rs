@@ -9,6 +9,7 @@ use crate::cases::domain::Case;
 use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
 use crate::cases::domain::car_history::{CarHistory, Reopening, Settlement};
 use crate::cases::domain::case::PermissionObstacle;
+use crate::cases::domain::ground::Ground;
 
 /// The change of a car's settlements that one call makes.
 #[derive(Debug, Clone)]
@@ -87,9 +88,8 @@ fn lift_stop(case: &mut Case, context: &mut DecisionContext, action: &OfficerAct
     for stop in context.stops.iter_mut().filter(|stop| stop.id() == id) {
         stop.lifted_at.get_or_insert(action.at);
     }
-    if case.can_be_submitted() && case.decision.is_some() {
-        case.suspended_because
-            .get_or_insert_with(|| "a stop of the car was lifted".to_owned());
+    if case.can_be_submitted() {
+        case.mark_decision_as_outdated(Ground::StopLifted);
     }
 }
 

@@ -10,6 +10,7 @@ use super::cars::ensure_can_be_submitted;
 use super::filing::is_only_filed;
 use super::{Car, CarResult, MAX_CARS, Trade};
 use crate::cases::domain::evidence::InspectionEvidence;
+use crate::cases::domain::ground::Ground;
 use crate::cases::domain::{Case, Document, DocumentKind, Event, State, state_chart};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::document_files::DocumentFile;
@@ -236,9 +237,8 @@ impl Trade {
 
         let change = |case: &mut Case| {
             if is_correction {
-                reopen_for_changed_document(case, || {
-                    format!("the document {} was added", document.code)
-                })?;
+                let code = document.code.clone();
+                reopen_for_changed_document(case, Ground::DocumentAdded { code })?;
             }
             ensure_can_be_submitted(case)?;
 
@@ -285,7 +285,7 @@ impl Trade {
             .idempotent_request(caller, "RemoveCarDocument", "", &());
         let code = &document.code;
         let change = |case: &mut Case| {
-            reopen_for_changed_document(case, || format!("the document {code} was removed"))?;
+            reopen_for_changed_document(case, Ground::DocumentRemoved { code: code.clone() })?;
 
             for document in case
                 .documents
@@ -305,17 +305,12 @@ impl Trade {
 }
 
 /// Makes a case need a new submission. Fails if it has its licence already.
-fn reopen_for_changed_document(
-    case: &mut Case,
-    reason: impl FnOnce() -> String,
-) -> Result<(), Error> {
+fn reopen_for_changed_document(case: &mut Case, ground: Ground) -> Result<(), Error> {
     if case.state == State::Ready {
         case.apply_event(Event::EvidenceChanged)?;
     }
     ensure_can_be_submitted(case)?;
-    if case.decision.is_some() {
-        case.suspended_because.get_or_insert_with(reason);
-    }
+    case.mark_decision_as_outdated(ground);
     Ok(())
 }
 

@@ -44,6 +44,7 @@ impl Case {
             accepted_change: _,
             settled_questions: _,
             suspended_because: _,
+            grounds: _,
             inspection_to_confirm: _,
             mandate_history: _,
             waiting_mandates: _,

@@ -97,8 +97,7 @@ impl Case {
             .missed_last_day()
             .is_some_and(|last_day| exit.date <= last_day)
         {
-            self.suspended_because = None;
-            self.barred = false;
+            self.clear_change_after_decision();
         }
 
         self.state = State::Exited;

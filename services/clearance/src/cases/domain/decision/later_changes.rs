@@ -6,13 +6,16 @@ use tongguan_vocabulary::evidence::prohibition_name_by_number;
 use super::{Decision, DecisionOutcome, EvidenceReference};
 use crate::cases::domain::blocker::ExportBlocker;
 use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
+use crate::cases::domain::ground::Ground;
 use crate::cases::domain::verdict::{EvidenceOrigin, InspectionVerdict};
 
 /// New evidence that appeared after a car was permitted to leave, and that invalidates the decision.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChangeAfterDecision {
-    /// Explanation in words.
+    /// The sentence that is made from the grounds.
     pub reason: String,
+    /// At least one ground.
+    pub grounds: Vec<Ground>,
     /// True if it forbids the export. Then no officer can release the vehicle while it applies.
     pub bans_export: bool,
     /// The blockers that stand against the car, if any.
@@ -20,21 +23,21 @@ pub struct ChangeAfterDecision {
 }
 
 impl ChangeAfterDecision {
-    /// A change that forbids the export.
-    pub fn export_ban(reason: String) -> Self {
+    /// A change that officers can accept.
+    pub fn question(ground: Ground) -> Self {
         Self {
-            bans_export: true,
-            ..reason.into()
-        }
-    }
-}
-
-impl From<String> for ChangeAfterDecision {
-    fn from(reason: String) -> Self {
-        Self {
-            reason,
+            reason: ground.to_string(),
+            grounds: vec![ground],
             bans_export: false,
             blockers: Vec::new(),
+        }
+    }
+
+    /// A change that forbids the export.
+    pub fn export_ban(ground: Ground) -> Self {
+        Self {
+            bans_export: true,
+            ..Self::question(ground)
         }
     }
 }
@@ -55,8 +58,7 @@ pub(in crate::cases::domain) fn find_change_after_decision(
             .evidence
             .iter()
             .any(|evidence| evidence.kind == EvidenceOrigin::Registry);
-        let message = "the vehicle is no longer in the registry";
-        return was_registered.then(|| message.to_owned().into());
+        return was_registered.then(|| ChangeAfterDecision::question(Ground::VehicleUnregistered));
     };
 
     // Two people may have decided despite a known situation, so only new situations count.
@@ -71,15 +73,16 @@ pub(in crate::cases::domain) fn find_change_after_decision(
             .is_none_or(|word| !known_situations.iter().any(|situation| situation == word))
     });
     if let Some(prohibition) = new_prohibition {
-        return Some(ChangeAfterDecision::export_ban(format!(
-            "the registry now shows prohibited situation {}: {}",
-            prohibition.number, prohibition.fact
-        )));
+        return Some(ChangeAfterDecision::export_ban(
+            Ground::ProhibitedSituation {
+                number: prohibition.number,
+                fact: prohibition.fact.clone(),
+            },
+        ));
     }
 
     if vehicle.deregistered.is_some() {
-        let message = "the vehicle was deregistered";
-        return Some(ChangeAfterDecision::export_ban(message.to_owned()));
+        return Some(ChangeAfterDecision::export_ban(Ground::Deregistered));
     }
 
     let used_inspection = decision
@@ -94,10 +97,9 @@ pub(in crate::cases::domain) fn find_change_after_decision(
             .iter()
             .all(|evidence| evidence.id != failed.id)
     {
-        return Some(ChangeAfterDecision::export_ban(format!(
-            "the newest inspection failed, report {}",
-            failed.report_number
-        )));
+        return Some(ChangeAfterDecision::export_ban(Ground::InspectionFailed {
+            report_number: failed.report_number.clone(),
+        }));
     }
 
     // A decision that two officers made by override survives the remaining kinds of change.
@@ -108,45 +110,46 @@ pub(in crate::cases::domain) fn find_change_after_decision(
     if decision.outcome == DecisionOutcome::Ready
         && let Some(encumbrance) = vehicle.encumbrances.first()
     {
-        return Some(ChangeAfterDecision::export_ban(format!(
-            "the registry now shows a burden: {encumbrance}"
-        )));
+        return Some(ChangeAfterDecision::export_ban(Ground::Encumbered {
+            encumbrance: encumbrance.clone(),
+        }));
     }
 
-    find_inspection_change(decision, used_inspection?, inspection).map(ChangeAfterDecision::from)
+    find_inspection_change(decision, used_inspection?, inspection)
+        .map(ChangeAfterDecision::question)
 }
 
-/// Describes what has happened to the inspection that a decision used; `None` if it still counts.
+/// Finds what has happened to the inspection that a decision used; `None` if it still counts.
 fn find_inspection_change(
     decision: &Decision,
     decided_on: &EvidenceReference,
     current: Option<&InspectionEvidence>,
-) -> Option<String> {
+) -> Option<Ground> {
     let Some(current) = current else {
-        return Some(format!("the inspection {} was withdrawn", decided_on.id));
+        return Some(Ground::InspectionWithdrawn {
+            id: decided_on.id.clone(),
+        });
     };
 
     // A request to confirm values matters only if the report counted as passed. Otherwise an officer accepted it despite them.
     let had_passed = decision.facts.get(Fact::InspectionPassed.name()) == Some(&true.into());
     if had_passed && current.awaits_confirmation_of(&decided_on.id) {
-        return Some(format!(
-            "the body is asked to confirm values that inspection report {} may not state",
-            current.report_number
-        ));
+        return Some(Ground::InspectionToConfirm {
+            report_number: current.report_number.clone(),
+        });
     }
 
     // A newer report that only confirms the decision's report does not replace it.
     if decided_on.id != current.id && decided_on.id != current.confirms {
-        return Some(format!(
-            "the inspection {} was replaced by {}",
-            decided_on.id, current.id
-        ));
+        return Some(Ground::InspectionReplaced {
+            old_id: decided_on.id.clone(),
+            new_id: current.id.clone(),
+        });
     }
     if current.under_review {
-        return Some(format!(
-            "inspection {} is under review since the decision",
-            current.id
-        ));
+        return Some(Ground::InspectionUnderReview {
+            id: current.id.clone(),
+        });
     }
     None
 }

@@ -3,6 +3,7 @@
 use crate::cases::domain::case::Case;
 use crate::cases::domain::decision::{ChangeAfterDecision, Reason, ReasonSeverity};
 use crate::cases::domain::evidence::{RuleReason, RulesEvaluation};
+use crate::cases::domain::ground::Ground;
 
 /// The requirements that the inspection precedes the licence application and that its report is attached. They were met for the
 /// licence. No re-inspection of a certified car can meet them, so they add nothing to the question of the replaced report.
@@ -26,36 +27,33 @@ pub enum Weight {
 #[derive(Debug, Clone)]
 pub struct Objection {
     weight: Weight,
-    ground: Ground,
+    cause: Cause,
 }
 
 #[derive(Debug, Clone)]
-enum Ground {
-    /// The vehicle or its inspection is not that of the decision.
-    ChangeOfEvidence(String),
-    /// A rule of a pack, or a check of this service.
+enum Cause {
+    /// A rule of a pack, or a check of this service. It gets its texts after the judgement.
     Rule {
         key: String,
         rule: Box<RuleReason>,
     },
-    Other(String),
+    Ground(Ground),
 }
 
 impl Objection {
-    pub(super) fn new(weight: Weight, text: impl Into<String>) -> Self {
-        let ground = Ground::Other(text.into());
-        Self { weight, ground }
+    pub(super) fn new(weight: Weight, ground: Ground) -> Self {
+        let cause = Cause::Ground(ground);
+        Self { weight, cause }
     }
 
-    pub(super) fn from_change(change: ChangeAfterDecision) -> Self {
-        Self {
-            weight: if change.bans_export {
-                Weight::Ban
-            } else {
-                Weight::OneOfficer
-            },
-            ground: Ground::ChangeOfEvidence(change.reason),
-        }
+    pub(super) fn from_change(change: ChangeAfterDecision) -> impl Iterator<Item = Self> {
+        let weight = if change.bans_export {
+            Weight::Ban
+        } else {
+            Weight::OneOfficer
+        };
+        let grounds = change.grounds.into_iter();
+        grounds.map(move |ground| Self::new(weight, ground))
     }
 
     /// The reason weighs as much as it would at a submission.
@@ -92,7 +90,7 @@ impl Objection {
 
         Self {
             weight,
-            ground: Ground::Rule { key, rule },
+            cause: Cause::Rule { key, rule },
         }
     }
 
@@ -102,27 +100,30 @@ impl Objection {
     }
 
     /// The id of its rule, or else its sentence.
-    pub fn name(&self) -> &str {
-        match &self.ground {
-            Ground::Rule { rule, .. } => &rule.rule,
-            Ground::ChangeOfEvidence(text) | Ground::Other(text) => text,
+    pub fn name(&self) -> String {
+        self.rule()
+            .map_or_else(|| self.describe(), |rule| rule.rule.clone())
+    }
+
+    pub(super) fn to_ground(&self) -> Ground {
+        match &self.cause {
+            Cause::Rule { rule, .. } => Ground::Rule {
+                id: rule.rule.clone(),
+                text: rule.en.clone(),
+            },
+            Cause::Ground(ground) => ground.clone(),
         }
     }
 
     pub(super) fn describe(&self) -> String {
-        match &self.ground {
-            Ground::Rule { rule, .. } => {
-                format!("{} decides otherwise now: {}", rule.rule, rule.en)
-            }
-            Ground::ChangeOfEvidence(text) | Ground::Other(text) => text.clone(),
-        }
+        self.to_ground().to_string()
     }
 
     /// The text under which a case stores the officers' answer.
     pub(super) fn key(&self) -> String {
-        match &self.ground {
-            Ground::Rule { key, .. } => key.clone(),
-            Ground::ChangeOfEvidence(text) | Ground::Other(text) => text.clone(),
+        match &self.cause {
+            Cause::Rule { key, .. } => key.clone(),
+            Cause::Ground(ground) => ground.to_string(),
         }
     }
 
@@ -134,21 +135,21 @@ impl Objection {
     }
 
     pub(super) fn is_change_of_evidence(&self) -> bool {
-        matches!(self.ground, Ground::ChangeOfEvidence(_))
+        matches!(&self.cause, Cause::Ground(ground) if ground.is_change_of_evidence())
     }
 
     /// The rule or check that objects; `None` for another ground.
     pub fn rule(&self) -> Option<&RuleReason> {
-        match &self.ground {
-            Ground::Rule { rule, .. } => Some(rule),
-            Ground::ChangeOfEvidence(_) | Ground::Other(_) => None,
+        match &self.cause {
+            Cause::Rule { rule, .. } => Some(rule),
+            Cause::Ground(_) => None,
         }
     }
 
     pub(super) fn rule_mut(&mut self) -> Option<&mut RuleReason> {
-        match &mut self.ground {
-            Ground::Rule { rule, .. } => Some(rule),
-            Ground::ChangeOfEvidence(_) | Ground::Other(_) => None,
+        match &mut self.cause {
+            Cause::Rule { rule, .. } => Some(rule),
+            Cause::Ground(_) => None,
         }
     }
 }
@@ -173,4 +174,96 @@ pub(super) fn describe_objections(objections: &[&Objection]) -> Vec<String> {
         sentences.push(format!("also open: {}", names.join(", ")));
     }
     sentences
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cases::domain::evidence::MarketVerdict;
+
+    /// Cases of version 0.6.0 have their officers' answers under these very texts.
+    #[test]
+    fn keys_of_stored_answers_never_change() {
+        let text = str::to_owned;
+        let frozen = [
+            (
+                Ground::VehicleUnregistered,
+                "the vehicle is no longer in the registry",
+            ),
+            (
+                Ground::InspectionWithdrawn { id: text("a1") },
+                "the inspection a1 was withdrawn",
+            ),
+            (
+                Ground::InspectionToConfirm {
+                    report_number: text("R-1"),
+                },
+                "the body is asked to confirm values that inspection report R-1 may not state",
+            ),
+            (
+                Ground::InspectionReplaced {
+                    old_id: text("a1"),
+                    new_id: text("b2"),
+                },
+                "the inspection a1 was replaced by b2",
+            ),
+            (
+                Ground::InspectionUnderReview { id: text("a1") },
+                "inspection a1 is under review since the decision",
+            ),
+            (
+                Ground::UnnamedQuestion,
+                "the rules ask for more than they did",
+            ),
+            (
+                Ground::FavourableChange {
+                    fact: text("vehicle.steering"),
+                },
+                "vehicle.steering was changed in the exporter's favour",
+            ),
+            (
+                Ground::UnlikeApplication {
+                    values: text("brand, model"),
+                },
+                "the car differs from its licence application in brand, model",
+            ),
+        ];
+
+        for (ground, key) in frozen {
+            assert_eq!(Objection::new(Weight::OneOfficer, ground).key(), key);
+        }
+    }
+
+    #[test]
+    fn key_of_a_rule_has_its_verdict_and_that_of_a_check_its_values() {
+        let rule = RuleReason {
+            rule: "KZ-1".into(),
+            verdict: "UNKNOWN".into(),
+            facts: vec!["a = 1".into(), "b = 2".into()],
+            en: "It is too old.".into(),
+            ..RuleReason::default()
+        };
+        let reason = Reason {
+            severity: ReasonSeverity::NeedsInformation,
+            rule: rule.clone(),
+        };
+
+        for (rules_of_pack, key) in [
+            (vec![rule], "KZ-1 [UNKNOWN]"),
+            (Vec::new(), "KZ-1 [a = 1, b = 2]"),
+        ] {
+            let evaluation = RulesEvaluation::Verdicts(vec![MarketVerdict {
+                reasons: rules_of_pack,
+                ..MarketVerdict::default()
+            }]);
+
+            let objection = Objection::from_reason(&reason, &evaluation, true);
+
+            assert_eq!(objection.key(), key);
+            assert_eq!(
+                objection.describe(),
+                "KZ-1 decides otherwise now: It is too old."
+            );
+        }
+    }
 }
