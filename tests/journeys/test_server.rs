@@ -13,7 +13,7 @@ use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_rpc::{Channel, Tasks, remote};
 use tongguan_runtime::Shutdown;
 use tongguan_testkit::databases::create_sqlite_file;
-use tongguan_vocabulary::{Clock, ClockAndIds, Tenant};
+use tongguan_vocabulary::{Clock, ClockAndIds, Ids, Tenant};
 use tonic::Request;
 
 /// The `grpc-timeout` of a REST call. A busy machine can need more than the default of five seconds.
@@ -108,6 +108,21 @@ impl TestServer {
     pub(crate) async fn stop(self) {
         self.shutdown.stop();
         self.tasks.stop().await;
+    }
+
+    /// Stops the program, moves the computer's clock, and starts it again on the same data.
+    pub(crate) async fn restart_after(&mut self, settings: &Settings, jump: time::Duration) {
+        self.shutdown.stop();
+        self.tasks.stop().await;
+        self.clock.advance(jump);
+
+        let world = ClockAndIds {
+            clock: self.clock.clone(),
+            ids: Ids::random(),
+        };
+        *self = Box::pin(Self::start_in(world, settings.clone(), &[]))
+            .await
+            .unwrap();
     }
 }
 

@@ -67,6 +67,7 @@ mod scans;
 mod selections;
 pub(crate) mod shipments;
 mod slips;
+mod standing;
 mod terms;
 mod trips;
 mod walk;

@@ -212,6 +212,11 @@ pub enum Error {
         /// The current state.
         state: &'static str,
     },
+    /// The certificate has expired by a clock that has jumped, so its case has not ended yet.
+    #[error(
+        "the certificate's last day has passed, but the computer's clock has jumped ahead, so the case expires only after eight hours of running time: check the date; if it is right, wait, or set revoke_certificate for a car that has not left"
+    )]
+    ExpiryHeldByClock,
     /// The state of the batch does not allow the step.
     #[error("a batch in state {state} does not allow {step}")]
     BatchIllegal {
@@ -495,6 +500,7 @@ impl Error {
             | Self::NoSettledEntry
             | Self::NoRecordedExit
             | Self::NotExpired { .. }
+            | Self::ExpiryHeldByClock
             | Self::BatchIllegal { .. }
             | Self::Objection(PermissionObstacle::EvidenceChanged { .. }) => {
                 (Code::FailedPrecondition, ErrorReason::IllegalTransition)

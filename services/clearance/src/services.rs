@@ -127,6 +127,7 @@ impl Services {
             peers: peers.clone(),
             clock: clock.clone(),
             ids: ids.clone(),
+            wake_worker: Arc::clone(&wake_worker),
         });
 
         let cases = Arc::new(Cases {
@@ -159,7 +160,6 @@ impl Services {
             case_store: case_store.clone(),
             callers: Arc::clone(&callers),
             judge: Arc::clone(&judge),
-            peers: peers.clone(),
             clock: clock.clone(),
             ids: ids.clone(),
             wake_worker: Arc::clone(&wake_worker),

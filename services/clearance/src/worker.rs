@@ -12,6 +12,7 @@ pub(crate) mod publish_stop_orders;
 pub(crate) mod queue_length;
 mod reevaluate;
 mod reset;
+mod standing;
 mod steps;
 mod suspension;
 
@@ -24,8 +25,7 @@ use time::{Duration, OffsetDateTime};
 use tokio::sync::Notify;
 use tongguan_rpc::link_span;
 use tongguan_rpc::{PeerError, Tasks};
-use tongguan_storage::clock_guard;
-use tongguan_vocabulary::{Clock, ClockOffset, Ids, Tenant};
+use tongguan_vocabulary::{Clock, Ids, Tenant};
 use tracing::{Instrument as _, info_span};
 
 use crate::cases::domain::case::RetryWait;
@@ -39,6 +39,7 @@ use crate::cases::store::document_files::DocumentFileStore;
 use crate::cases::store::work::{CaseUpdate, ClaimAction, ClaimedCase, WorkQueue};
 use crate::cases::store::{AuditEvent, CaseChange, CaseStore};
 use crate::certificates::domain::certificate::CertificateState;
+use crate::certificates::domain::standing::{Standing, StandingInput, find_standing};
 use crate::certificates::issuer::Issuer;
 use crate::certificates::service::Certificates;
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
@@ -274,54 +275,36 @@ impl Worker {
 
     /// Handles a case that is due by its timer: sends a deregistration reminder, or expires a reservation or certificate.
     async fn handle_timer(&self, claim: &CaseClaim, case: &Case) -> Result<TimerOutcome, Error> {
+        let time = self.case_store.guard_time(self.clock.now()).await?;
+
         match case.state {
             State::Reserved | State::Exited if case.is_certificate_used => {
-                if self.is_in_clock_jump(case.remind_at).await? {
+                if time.is_in_jump(case.remind_at) {
                     return Ok(TimerOutcome::Held);
                 }
                 self.remind_of_deregistration(claim, case).await?;
             }
             State::Certified | State::Reserved => {
-                if self.is_in_clock_jump(case.certificate_until).await? {
-                    return Ok(TimerOutcome::Held);
+                match find_standing(StandingInput::without_judgement(case, time)) {
+                    Standing::HeldByClock => return Ok(TimerOutcome::Held),
+                    _ => self.handle_expiry(claim, case).await?,
                 }
-                self.handle_expiry(claim, case).await?;
             }
             _ => {}
         }
         Ok(TimerOutcome::Handled)
     }
 
-    /// True if this time has passed only by a jump of the machine's clock that is still held.
-    async fn is_in_clock_jump(&self, time: Option<OffsetDateTime>) -> Result<bool, Error> {
-        match time {
-            Some(time) if time <= self.clock.now() => Ok(self.trusted_time().await? < time),
-            _ => Ok(false),
-        }
-    }
-
-    /// The time by which cases end. A sandbox's clock is meant to jump.
-    async fn trusted_time(&self) -> Result<OffsetDateTime, Error> {
-        let now = self.clock.now();
-        if ClockOffset::current() != ClockOffset::NONE {
-            return Ok(now);
-        }
-        Ok(clock_guard::trusted_time(self.queue.database(), now).await?)
-    }
-
     /// Ends a reservation or a certificate that has expired.
     async fn handle_expiry(&self, claim: &CaseClaim, case: &Case) -> Result<(), Error> {
-        let Some(id) = case.certificate else {
-            return Ok(());
-        };
-        let context = self.callers.system_context(&claim.tenant);
         let expire = |issued: &mut IssuedCertificate, case: &mut Case| {
-            issued.state = issued.state.clone().as_of(context.at, issued.expires_at);
+            issued.state = issued
+                .state
+                .clone()
+                .as_of(self.clock.now(), issued.expires_at);
             expire_reservation_or_certificate(issued, case)
         };
-        self.certificate_store
-            .change_claimed_certificate(claim, &context, id, &expire)
-            .await
+        self.change_certificate(claim, case, &expire).await
     }
 
     /// Reminds the exporter that the deregistration is due, or overdue.

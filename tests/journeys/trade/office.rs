@@ -18,6 +18,7 @@ pub(super) const BODY: &str = "91654004MA8TGD012L";
 pub(super) type Party = (Role, &'static str);
 
 pub(super) const CLERK: Party = (Role::Exporter, EXPORTER);
+pub(super) const OFFICER: Party = (Role::LicenceOfficer, EXPORTER);
 pub(super) const INSPECTOR: Party = (Role::InspectionBody, BODY);
 
 /// The day of the test's clock.
@@ -146,6 +147,12 @@ impl Office {
             "afterSalesTerms": true,
             "inspectionBody": BODY,
         })
+    }
+
+    /// The day that lies this many days after the server's today.
+    pub(super) fn day_after(&self, days: i64) -> Value {
+        let day = self.server.clock.today_in_china() + time::Duration::days(days);
+        json!({ "year": day.year(), "month": u8::from(day.month()), "day": day.day() })
     }
 
     /// Gives the contract another departure and arrival.
@@ -356,6 +363,14 @@ impl Office {
         let path = format!("/v1/licenceBatches/{batch}:reportLicence");
         let licence = json!({ "licenceNumber": number, "issued": today() });
         self.post_as(CLERK, &path, licence).await
+    }
+
+    /// The company's own officer permits a car, or reinstates its certificate.
+    pub(super) async fn permit(&self, id: &str) {
+        let decision = json!({ "outcome": "OUTCOME_READY", "reason": "we have seen the papers" });
+        let path = format!("/v1/cases/{id}:decide");
+        let response = self.post_as(OFFICER, &path, decision).await;
+        assert_eq!(refusal_of(&response), "not refused", "{response}");
     }
 
     pub(super) async fn report_exit(&self, id: &str, declaration: &str) -> Value {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use tongguan::start::StartedSuite;
-use tongguan::{Role, Settings, demo_env};
+use tongguan::{Role, Settings};
 use tongguan_rpc::{Body, Tasks, remote};
 use tongguan_runtime::Shutdown;
 use tonic::Status;
@@ -12,10 +12,13 @@ use tonic::transport::server::{Server, TcpIncoming};
 use tower::{ServiceExt, service_fn};
 
 use super::office::Office;
+use super::wrong_clock::office_computer;
 use crate::test_server::TestServer;
 
 /// A registry behind a proxy, which refuses its calls during an outage.
 pub(super) struct FlakyRegistry {
+    /// The settings with which the office reaches this registry.
+    pub(super) office_settings: Settings,
     is_down: Arc<AtomicBool>,
     shutdown: Shutdown,
     tasks: Tasks,
@@ -23,7 +26,7 @@ pub(super) struct FlakyRegistry {
 
 impl FlakyRegistry {
     pub(super) async fn open_office(mut settings: Settings) -> (Office, Self) {
-        let world = demo_env::clock_and_ids(&[]);
+        let world = office_computer();
         let started = Box::pin(StartedSuite::start(
             settings.clone(),
             &[Role::Registry],
@@ -33,7 +36,12 @@ impl FlakyRegistry {
         .await
         .unwrap();
         let channel = remote(&format!("http://{}", started.process.address())).unwrap();
+        let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into())
+            .unwrap()
+            .with_nodelay(Some(true));
+        settings.registry.address = format!("http://{}", incoming.local_addr().unwrap());
         let registry = Self {
+            office_settings: settings.clone(),
             is_down: Arc::default(),
             shutdown: started.process.shutdown.clone(),
             tasks: Tasks::new(),
@@ -55,10 +63,6 @@ impl FlakyRegistry {
                 channel.oneshot(request).await
             }
         });
-        let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into())
-            .unwrap()
-            .with_nodelay(Some(true));
-        settings.registry.address = format!("http://{}", incoming.local_addr().unwrap());
         let stopping = registry.tasks.stopping();
         registry.tasks.spawn("proxy", async move {
             stopping

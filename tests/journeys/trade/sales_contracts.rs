@@ -35,13 +35,13 @@ fn clauses(english: &str) -> Value {
 }
 
 impl Office {
-    async fn open_for_contracts(settings: Settings) -> Self {
+    pub(super) async fn open_for_contracts(settings: Settings) -> Self {
         let office = Self::open_for_invoices(settings).await;
         office.set_company_clauses("Parts for a year.").await;
         office
     }
 
-    async fn set_company_clauses(&self, english: &str) {
+    pub(super) async fn set_company_clauses(&self, english: &str) {
         let request =
             json!({ "company": { "clauses": clauses(english) }, "updateMask": "clauses" });
         self.post("/v1/company:save", request).await;
@@ -52,7 +52,7 @@ impl Office {
     }
 
     /// Issues or revises the contract, and returns its lines.
-    async fn print_contract(&self) -> Vec<String> {
+    pub(super) async fn print_contract(&self) -> Vec<String> {
         self.read_pdf(&format!(
             "{}/sales-contract?language=en",
             self.contract_papers()
@@ -60,7 +60,7 @@ impl Office {
         .await
     }
 
-    async fn issued_contract(&self) -> Value {
+    pub(super) async fn issued_contract(&self) -> Value {
         self.paper(&self.contract_papers(), "sales-contract").await["issued"][0].take()
     }
 
@@ -73,13 +73,13 @@ impl Office {
             .collect()
     }
 
-    async fn send_signed_contract(&self) -> Value {
+    pub(super) async fn send_signed_contract(&self) -> Value {
         let number = text(&self.issued_contract().await["revisions"][0]["printNumber"]);
         self.send_as_signed_contract(&self.upload(&number).await)
             .await
     }
 
-    async fn send_as_signed_contract(&self, sha256: &str) -> Value {
+    pub(super) async fn send_as_signed_contract(&self, sha256: &str) -> Value {
         let number = text(&self.issued_contract().await["revisions"][0]["printNumber"]);
         let scan = json!({ "sha256": sha256, "sealed": true });
         self.post_as(CLERK, &format!("/v1/paperPrints/{number}:attachScan"), scan)

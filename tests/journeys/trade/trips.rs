@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use tongguan::Settings;
 use tongguan_access::Role;
 
-use super::office::{CLERK, EXPORTER, Office, march, refusal_of, task, today};
+use super::office::{CLERK, EXPORTER, Office, electric_car, march, refusal_of, task, today};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 
 on_own_installation!(car_that_ships_earlier_keeps_its_batch_and_gets_its_licence);
@@ -73,14 +73,16 @@ async fn impossible_trip_reopens_the_case_and_loses_nothing() {
 async fn car_waits_for_the_first_day_whose_licence_lasts_until_its_departure() {
     let folder = TempFolder::fresh();
     let office = Office::open(own_installation(&folder)).await;
-    let id = office.prepare_electric_car().await;
-    let batch = office.submit_and_batch(&id).await;
     let september = |day: u32| json!({ "year": 2026, "month": 9, "day": day });
+    let mut car = electric_car();
+    car["inspection"]["valid_until"] = september(30);
+    let id = office.prepare(&car).await;
+    let batch = office.submit_and_batch(&id).await;
 
     office.move_trip(september(4), september(9)).await;
 
     let step = office.car(&id).await["nextStep"].take();
-    assert_eq!(step["state"], "TASK_STATE_WAITING");
+    assert_eq!(step["state"], "TASK_STATE_WAITING", "{step}");
     assert_eq!(step["notBefore"], march(4));
     let batch = office.get(&format!("/v1/licenceBatches/{batch}")).await;
     assert_eq!(

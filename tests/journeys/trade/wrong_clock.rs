@@ -24,30 +24,24 @@ on_own_installation!(
 
 const YEAR: Duration = Duration::days(365);
 
-async fn start_server(settings: &Settings, clock: Clock) -> TestServer {
-    let world = ClockAndIds {
-        clock,
+/// A clock that stands still, and that the clock guard watches like a computer's.
+pub(super) fn office_computer() -> ClockAndIds {
+    ClockAndIds {
+        clock: Clock::simulating_system(noon()),
         ids: Ids::random(),
-    };
-    Box::pin(TestServer::start_in(world, settings.clone(), &[]))
-        .await
-        .unwrap()
+    }
 }
 
 impl Office {
-    async fn open_on_office_computer(settings: &Settings) -> Self {
-        let office =
-            Self::open_on(start_server(settings, Clock::simulating_system(noon())).await).await;
+    pub(super) async fn open_on_office_computer(settings: &Settings) -> Self {
+        let server = TestServer::start_in(office_computer(), settings.clone(), &[]);
+        let office = Self::open_on(Box::pin(server).await.unwrap()).await;
         office.complete_for_invoices().await;
         office
     }
 
-    /// Stops the program, moves the computer's clock, and starts it again.
     async fn restart_after(mut self, settings: &Settings, jump: Duration) -> Self {
-        let clock = self.server.clock.clone();
-        self.server.stop().await;
-        clock.advance(jump);
-        self.server = start_server(settings, clock).await;
+        self.server.restart_after(settings, jump).await;
         self
     }
 

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::invoices::numbered_car;
 use super::office::{CLERK, Office, text};
 use crate::browser::Session;
+use crate::platform::mark_as_not_met;
 
 pub(super) const LICENCE: &str = "26-65-100001";
 pub(super) const DECLARATION: &str = "940220260000000001";
@@ -33,6 +34,24 @@ pub(super) fn yard_car_under_other_vin(number: usize, unused_number: usize) -> V
     car["vehicle"]["vin"] = unused["vehicle"]["vin"].take();
     car["inspection"] = unused["inspection"].take();
     car["inspection"]["vehicle"]["engine_number"] = car["vehicle"]["engine_number"].clone();
+    car
+}
+
+/// A car whose report is of this day, and names no last day.
+pub(super) fn with_open_ended_report(mut car: Value, tested_on: Value) -> Value {
+    car["inspection"]["date"] = tested_on;
+    car["inspection"]["valid_until"] = Value::Null;
+    car
+}
+
+/// A car with a further report of this day, which finds a flood. The report has the photographs
+/// and measurements of an unused number.
+pub(super) fn with_flood_report(mut car: Value, unused_number: usize, day: Value) -> Value {
+    let mut report = yard_car(unused_number)["inspection"].take();
+    report["vehicle"] = car["inspection"]["vehicle"].take();
+    report["date"] = day;
+    mark_as_not_met(&mut report, "history.flood");
+    car["inspection"] = report;
     car
 }
 

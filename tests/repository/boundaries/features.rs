@@ -22,6 +22,7 @@ const CLEARANCE: Features = &[
         &[
             "cases",
             "licences",
+            "certificates",
             "trade",
             "papers",
             "buyer_links",

@@ -49,3 +49,17 @@ licence-buyer-not-found = No record of this sale has that buyer, so nothing was 
 licence-used-by-other-car = Another car has used the export licence, so this car can leave only on the same export declaration.
 licence-banned-after-use = A ban, such as a theft report or a seizure, was recorded after customs cleared this car, and no exit is recorded. Stop the car.
 licence-car-differs = Customs found that the car differs from its certificate. It leaves only once an officer has seen the right car, or has given a reason.
+licence-submit-again = As it was decided, this car cannot be applied for today. If you applied in time, enter the licence. Otherwise submit the car again, so that an officer can decide.
+licence-expiry-held-by-clock = The certificate's last day has passed, but the computer's clock has jumped ahead by more than ten days, so the case stays open for eight hours of running time. Check the date. If it is right, wait, or give up the certificate of a car that has not left.
+licence-signed-paper = { $kind ->
+    [sales-contract] sales contract
+    [conformity-declaration] declaration of conformity
+    [after-sales-confirmation] maker's letter
+    [packing-list] packing list
+   *[invoice] invoice
+    }
+licence-signed-paper-void = The signed { $paper } of { $vins } is void. Have a valid one signed, and attach its scan.
+licence-signed-paper-replaced = The signed { $paper } of { $vins } was replaced by a revision. Have the revision signed, and attach its scan.
+licence-signed-paper-outdated = The signed { $paper } of { $vins } is outdated. These values have changed since it was printed: { $values }. Print it again, and have it signed.
+licence-signed-terms-withdrawn = The signed contract of { $vins } was attached as one with after-sales terms, but the exporter now states that it has none. Compare the contract, and correct the statement or attach the right scan.
+licence-signed-papers-not-checked = The signed papers could not be compared with the sale just now. Ask again later.

@@ -49,3 +49,17 @@ licence-buyer-not-found = 该销售的记录中没有此买方，未删除任何
 licence-used-by-other-car = 出口许可证已用于其他车辆报关，本车只能随同一份报关单出境。
 licence-banned-after-use = 本车通关后登记了盗抢、查封等禁止出口的情形，且尚无出境记录。请扣留该车。
 licence-car-differs = 海关发现车辆与证书不符。须由关员核实车辆无误或注明理由后，方可出境。
+licence-submit-again = 按原有审核结论，本车今天不能申领许可证。如已按期申领，请录入许可证；否则请重新提交本车，由审核人员决定。
+licence-expiry-held-by-clock = 证书的最后有效日已过，但电脑时钟突然跳到了十多天之后，因此本案在程序运行满八小时前不会结束。请核对日期。如日期无误，可以等待，也可以放弃未出境车辆的证书。
+licence-signed-paper = { $kind ->
+    [sales-contract] 销售合同
+    [conformity-declaration] 符合性声明
+    [after-sales-confirmation] 售后维修服务确认书
+    [packing-list] 装箱单
+   *[invoice] 发票
+    }
+licence-signed-paper-void = { $vins }已签章的{ $paper }已作废。请另行签署有效的单证，并上传扫描件。
+licence-signed-paper-replaced = { $vins }已签章的{ $paper }已被修订版取代。请签署修订版，并上传扫描件。
+licence-signed-paper-outdated = { $vins }已签章的{ $paper }已过时，打印后下列内容有变：{ $values }。请重新打印并签章。
+licence-signed-terms-withdrawn = { $vins }已签章的合同上传时注明含售后条款，但出口企业现在声明合同没有售后条款。请核对合同，并更正声明或上传正确的扫描件。
+licence-signed-papers-not-checked = 暂时无法将已签章的单证与本次销售核对，请稍后再查询。

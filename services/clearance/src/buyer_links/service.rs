@@ -24,6 +24,7 @@ use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::service::Certificates;
 use crate::certificates::service::sources::Background;
+use crate::certificates::service::standing::CertifiedCar;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 use crate::papers::service::Papers;
@@ -295,9 +296,17 @@ impl BuyerLinks {
             .trade
             .read_latest_certificates(std::slice::from_ref(&case))
             .await?;
-        let mut certificate = certificates.remove(&id);
 
-        let mut evidence = self.cases.read_available_evidence(tenant, case.vin).await;
+        let mut evidence = self
+            .judge
+            .read_available_evidence_of(tenant, case.vin)
+            .await;
+        let mut certified = None;
+        if let Some(issued) = certificates.remove(&id) {
+            let car = CertifiedCar::new(case.clone(), issued, Some(evidence.clone()));
+            certified = Some(self.certificates.apply_standing(tenant, car).await?);
+        }
+
         // During an outage, a body's own report may say otherwise.
         if evidence.unreachable.is_empty() {
             self.judge
@@ -310,16 +319,20 @@ impl BuyerLinks {
             .await?;
         let mut unreachable = evidence.unreachable;
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
+        let mut certificate = None;
         let mut background = None;
         let mut caveats = Caveats::default();
-        if let Some(issued) = &mut certificate {
-            let signed = tongguan_certificate::Certificate::from_cose(&issued.cose)?;
+        if let Some(car) = certified {
+            let signed = tongguan_certificate::Certificate::from_cose(&car.issued.cose)?;
             background = self
                 .certificates
                 .derive_background(tenant, &case, signed.record());
-            self.show_suspension_if_due(tenant, &case, issued, &mut unreachable)
-                .await?;
-            caveats = self.certificates.read_caveats(tenant, issued).await?;
+            caveats = car.list_caveats();
+            // The page says that it is incomplete. The other services were asked before.
+            if let Some(outage) = car.outage.filter(|_| unreachable.is_empty()) {
+                default_on_outage::<()>(Err(outage), "destinations", &mut unreachable);
+            }
+            certificate = Some(car.issued);
         }
 
         let charges = if link.without_charges {
@@ -384,37 +397,6 @@ impl BuyerLinks {
             self.store.save_buyer(&link).await?;
         }
         Ok((link, car))
-    }
-
-    /// Judges the car of a usable certificate, and shows the certificate as suspended if anything stands against the car. The
-    /// worker stores that a moment later.
-    async fn show_suspension_if_due(
-        &self,
-        tenant: &Tenant,
-        case: &Case,
-        issued: &mut IssuedCertificate,
-        unreachable: &mut Vec<&'static str>,
-    ) -> Result<(), Error> {
-        if !issued.state.is_usable() {
-            return Ok(());
-        }
-
-        let today = self.clock.today_in_china();
-        let judgement = match self.judge.judge_for_action(tenant, case, today).await {
-            Ok(judgement) => judgement,
-            Err(Error::Peer(outage)) => {
-                // The page says that it is incomplete. The other services were asked before.
-                if unreachable.is_empty() {
-                    default_on_outage::<()>(Err(outage), "destinations", unreachable);
-                }
-                return Ok(());
-            }
-            Err(error) => return Err(error),
-        };
-        if let Err(change) = judgement.approve(case) {
-            issued.state = issued.state.suspend(&change.reason, self.clock.now())?;
-        }
-        Ok(())
     }
 }
 

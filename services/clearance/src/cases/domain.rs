@@ -26,6 +26,7 @@ pub mod judgement;
 pub mod maintenance_printout;
 pub mod mandate;
 pub(crate) mod named_enum;
+pub mod own_records;
 pub mod paper_report;
 pub mod peer_events;
 pub(crate) mod reason;

@@ -28,9 +28,11 @@ use tongguan_storage::StreamWatch;
 use tongguan_vocabulary::{Clock, Country, FieldFault, Ids, StreamCursor, Vin};
 use uuid::Uuid;
 
+use crate::cases::domain::State;
 use crate::cases::domain::case::{
     DeclaredFacts, Exporter, MAX_FACTS_OF_CAR, Trip, has_room_for_facts,
 };
+use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::reconcile::{Reconciliation, reconcile_sources};
 use crate::cases::domain::{Case, Document, DocumentKind, checks, facts};
 use crate::cases::store::events::EventRow;
@@ -287,7 +289,10 @@ impl Cases {
     ) -> Result<Reconciliation, Error> {
         let case = self.get_case(caller, id).await?;
 
-        let evidence = self.read_available_evidence(&caller.tenant, case.vin).await;
+        let evidence = self
+            .judge
+            .read_available_evidence_of(&caller.tenant, case.vin)
+            .await;
         let mut gathered = evidence.gathered;
         let case = self
             .judge
@@ -337,30 +342,45 @@ impl Cases {
         let operation = self.ids.next();
         let today = self.clock.today_in_china();
 
-        let change = |case: &mut Case| {
-            ensure_visible(caller, case)?;
-            ensure_exporter_of_record(caller, &case.exporter.code)?;
+        let submit = async |obstacle: Option<ChangeAfterDecision>| {
+            let change = |case: &mut Case| {
+                ensure_visible(caller, case)?;
+                ensure_exporter_of_record(caller, &case.exporter.code)?;
 
-            case.submit(operation, context.at, today)?;
-            if let Some(trip) = &submission.trip {
-                case.trip = trip.clone();
-            }
-            ensure_room_for_facts("declared_facts", &case.declared, &submission.declared)?;
-            case.declared.extend(submission.declared.clone());
-            Ok(AuditEvent::new("SUBMITTED"))
+                case.reopen_for_submission(obstacle.as_ref())?;
+                case.submit(operation, context.at, today)?;
+                if let Some(trip) = &submission.trip {
+                    case.trip = trip.clone();
+                }
+                ensure_room_for_facts("declared_facts", &case.declared, &submission.declared)?;
+                case.declared.extend(submission.declared.clone());
+                Ok(AuditEvent::new("SUBMITTED"))
+            };
+            let (id, etag) = (submission.id, &submission.etag);
+            self.store
+                .change_case_with_result(
+                    &idempotency,
+                    &context,
+                    id,
+                    etag,
+                    &change,
+                    without_documents_and_decision,
+                )
+                .await
         };
 
-        let case = self
-            .store
-            .change_case_with_result(
-                &idempotency,
-                &context,
-                submission.id,
-                &submission.etag,
-                &change,
-                without_documents_and_decision,
-            )
-            .await?;
+        // Only a READY case is read beforehand, because few are submitted.
+        let case = match submit(None).await {
+            Err(Error::Illegal(refusal)) if refusal.state == State::Ready => {
+                let ready = self.get_case(caller, submission.id).await?;
+                let obstacle = self
+                    .judge
+                    .find_obstacle_to_application(&caller.tenant, &ready)
+                    .await?;
+                submit(Some(obstacle.ok_or(refusal)?)).await?
+            }
+            result => result?,
+        };
         self.wake_worker.notify_one();
         if case.mandate_history.is_opened_by_agent {
             self.publish_mandates_now(&caller.tenant, case.id).await;

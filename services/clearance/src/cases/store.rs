@@ -8,6 +8,7 @@ mod case_keys;
 mod case_parts;
 pub(crate) mod case_write;
 pub(crate) mod claim;
+mod clock;
 mod compliance;
 mod current_judgements;
 mod decision_body;

@@ -6,5 +6,6 @@ pub mod car;
 pub mod caveats;
 pub mod certificate;
 pub mod declaration;
+pub mod standing;
 #[cfg(test)]
 mod walk_tests;

@@ -2,7 +2,6 @@
 
 pub(crate) mod abroad;
 mod amend;
-pub(crate) mod approval;
 mod arrival;
 pub(crate) mod check;
 mod conditions;
@@ -13,10 +12,12 @@ pub(crate) mod find;
 pub(crate) mod import;
 pub(crate) mod issue;
 mod late_exit;
+mod lookup;
 mod printing;
 pub(crate) mod requests;
 mod reservations;
 pub(crate) mod sources;
+pub(crate) mod standing;
 mod taking_back;
 pub(crate) mod verified;
 

@@ -24,7 +24,6 @@ use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::LicenceStore;
 use crate::licences::store::{ensure_state, illegal_step_error};
-use crate::peers::PeerClients;
 use requests::{AddToBatchRequest, BatchStepRequest, NewBatch};
 
 /// The use cases of licence batches.
@@ -33,7 +32,6 @@ pub(crate) struct Licences {
     pub(crate) case_store: CaseStore,
     pub(crate) callers: Arc<Callers>,
     pub(crate) judge: Arc<Judge>,
-    pub(crate) peers: PeerClients,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
     /// Wakes the worker at once.

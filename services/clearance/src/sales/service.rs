@@ -15,8 +15,10 @@ use uuid::Uuid;
 
 use super::store::{ChangedSale, SaleChange, SaleStore, SaleWrite};
 use crate::buyer_links::service::BuyerLinks;
+use crate::cases::domain::calendar::GuardedTime;
 use crate::cases::domain::{Event, State, state_chart};
 use crate::cases::service::rights::ensure_exporter_of_record;
+use crate::certificates::domain::standing::{Standing, StandingInput, find_standing};
 use crate::error::Error;
 use crate::papers::service::Papers;
 use crate::supervision::service::officers::Officers;
@@ -168,6 +170,11 @@ impl Sales {
         let ids: Vec<Uuid> = requests.iter().map(|(id, _)| *id).collect();
         let cars = self.trade.read_requested_cars(caller, &ids).await?;
         let follow_up = self.trade.new_follow_up(caller, FollowUpKind::SettlePapers);
+        let time = self
+            .trade
+            .case_store
+            .guard_time(self.trade.clock.now())
+            .await?;
 
         let mut results = Vec::with_capacity(ids.len());
         for (id, request) in requests {
@@ -176,7 +183,7 @@ impl Sales {
                 self.change(
                     caller,
                     car,
-                    plan_change(car, request, may_revoke)?,
+                    plan_change(car, request, may_revoke, time)?,
                     &follow_up,
                 )
                 .await
@@ -341,8 +348,15 @@ fn plan_change<'a>(
     car: &'a Car,
     request: SaleRequest<'a>,
     may_revoke: bool,
+    time: GuardedTime,
 ) -> Result<SaleChange<'a>, Error> {
     let state = car.case.state;
+    let standing = find_standing(StandingInput::without_judgement(&car.case, time));
+    let is_held_by_clock = car.case.is_certified() && matches!(standing, Standing::HeldByClock);
+    if is_held_by_clock && !may_revoke {
+        return Err(Error::ExpiryHeldByClock);
+    }
+
     let (replacement, ends_sale) = match request {
         SaleRequest::Cancel => (None, true),
         // A withdrawn car continues its sale if it is added to its contract again. A revoked one has no sale left.
@@ -354,8 +368,8 @@ fn plan_change<'a>(
             (Some(Replacement::Sale { contract, price }), !is_same_sale)
         }
         SaleRequest::Renew => {
-            let gives_up_licence =
-                may_revoke && matches!(state, State::Certified | State::Invalidated);
+            let gives_up_licence = is_held_by_clock
+                || may_revoke && matches!(state, State::Certified | State::Invalidated);
             if state != State::Expired && !gives_up_licence {
                 return Err(Error::NotExpired {
                     state: state.as_str(),

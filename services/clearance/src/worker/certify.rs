@@ -9,14 +9,13 @@ use tongguan_vocabulary::{ClockOffset, Tenant};
 use tracing::Instrument as _;
 use uuid::Uuid;
 
+use super::standing::StoredStanding;
 use super::{MAX_CONCURRENT, Worker, group_by_tenant};
 use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::ground::Ground;
 use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::service::judge::judging::Purpose;
-use crate::cases::service::judge::reevaluation::Reevaluation;
-use crate::cases::store::AuditEvent;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::restored_copy::is_issuing_suspended;
@@ -34,6 +33,19 @@ pub(super) struct CertifiableCase {
     pub(super) tracked: TrackedCase,
     pub(super) approval: Approval,
     pub(super) expires_at: OffsetDateTime,
+}
+
+impl CertifiableCase {
+    /// `None` if another caller has changed the case, so that it is no longer LICENSED.
+    fn new(claim: CaseClaim, tracked: TrackedCase, approval: Approval) -> Option<Self> {
+        let expires_at = tracked.case.certificate_expiry()?;
+        (tracked.case.state == State::Licensed).then_some(Self {
+            claim,
+            tracked,
+            approval,
+            expires_at,
+        })
+    }
 }
 
 /// A case after its final check; `None` if it gets no certificate.
@@ -150,19 +162,14 @@ impl Worker {
                 });
 
                 for (claim, tracked) in reloaded {
-                    let is_licensed = tracked.case.state == State::Licensed;
-                    let Some(approval) = approvals.remove(&claim.id).filter(|_| is_licensed) else {
+                    let certifiable = approvals.remove(&claim.id).and_then(|approval| {
+                        CertifiableCase::new(claim.clone(), tracked, approval)
+                    });
+                    let Some(certifiable) = certifiable else {
                         processed += self.finish_claim(&claim, Ok(false)).await;
                         continue;
                     };
-                    let expires_at = Certificates::certificate_expiry(&tracked.case)
-                        .unwrap_or_else(|| self.clock.now());
-                    let single = vec![CertifiableCase {
-                        claim,
-                        tracked,
-                        approval,
-                        expires_at,
-                    }];
+                    let single = vec![certifiable];
                     processed += Box::pin(self.issue_batch_or_individually(single)).await;
                 }
             }
@@ -178,12 +185,16 @@ impl Worker {
         licensed: Vec<ClaimedCase>,
     ) -> (usize, Vec<FinalCheckResult>) {
         let cases: Vec<&Case> = licensed.iter().map(|(_, tracked)| &tracked.case).collect();
-        let current = match self
-            .judge
-            .read_current_evidence(tenant, &cases, Purpose::Review)
-            .await
-        {
-            Ok(current) => current,
+        let reading = async {
+            let (current, in_force) = self
+                .judge
+                .read_current_evidence(tenant, &cases, Purpose::Review)
+                .await?;
+            let time = self.case_store.guard_time(self.clock.now()).await?;
+            Ok((current, in_force, time))
+        };
+        let (current, in_force, time) = match reading.await {
+            Ok(read) => read,
             Err(Error::Peer(error)) => {
                 // A peer did not answer, so none of the cases can be checked.
                 let waiting = licensed
@@ -199,76 +210,36 @@ impl Worker {
 
         let mut checked = Vec::with_capacity(licensed.len());
         let mut waiting = Vec::new();
-        for (claim, tracked, result) in self
-            .reevaluate_claimed_cases(tenant, licensed, current, self.clock.today_in_china())
+        let with_evidence = licensed.into_iter().zip(current).collect();
+        for ((claim, tracked), judged) in self
+            .judge_claimed_cases(tenant, with_evidence, &in_force, time.today())
             .await
         {
-            let is_banned =
-                matches!(&result, Ok(Reevaluation::Invalid(change)) if change.bans_export);
-            let expiry = Certificates::certificate_expiry(&tracked.case);
-            if !is_banned && self.is_in_clock_jump(expiry).await.unwrap_or(true) {
-                waiting.push((claim, tracked, clock_jump_error()));
-                continue;
-            }
-
-            match result {
-                Err(Error::Peer(error)) => waiting.push((claim, tracked, error)),
-                Err(error) => checked.push((claim, Err(error))),
-                Ok(result) => {
-                    let outcome = self.apply_final_check(&claim, tracked, result).await;
-                    checked.push((claim, outcome));
+            let stored = match judged {
+                Ok(judged) => {
+                    self.store_standing(&claim, tracked, judged, None, time)
+                        .await
                 }
+                Err(Error::Peer(error)) => {
+                    waiting.push((claim, tracked, error));
+                    continue;
+                }
+                Err(error) => Err(error),
+            };
+
+            match stored {
+                Ok(StoredStanding::Approved(tracked, approval)) => {
+                    let certifiable = CertifiableCase::new(claim.clone(), tracked, approval);
+                    checked.push((claim, Ok(certifiable)));
+                }
+                Ok(StoredStanding::HeldByClock(tracked)) => {
+                    waiting.push((claim, tracked, clock_jump_error()))
+                }
+                Ok(StoredStanding::Done) => checked.push((claim, Ok(None))),
+                Err(error) => checked.push((claim, Err(error))),
             }
         }
         (self.postpone_cases(waiting).await, checked)
-    }
-
-    /// Returns the case with the expiry of its certificate if it may be certified. Otherwise reopens or expires the case, and
-    /// returns `None`.
-    async fn apply_final_check(
-        &self,
-        claim: &CaseClaim,
-        tracked: TrackedCase,
-        result: Reevaluation,
-    ) -> Result<Option<CertifiableCase>, Error> {
-        let approved = match result {
-            Reevaluation::Approved(approved) => approved,
-            Reevaluation::Invalid(change) => {
-                self.reopen_case(claim, &change).await?;
-                return Ok(None);
-            }
-            // Another worker has certified the case meanwhile.
-            Reevaluation::Deregistered(_) | Reevaluation::Exited => return Ok(None),
-        };
-        let tracked = match approved.update {
-            Some(evidence) => {
-                self.store_updated_decision(claim, tracked, evidence)
-                    .await?
-            }
-            None => tracked,
-        };
-
-        let now = self.clock.now();
-        let until = Certificates::certificate_expiry(&tracked.case).unwrap_or(now);
-        if until > now {
-            return Ok(Some(CertifiableCase {
-                claim: claim.clone(),
-                tracked,
-                approval: approved.approval,
-                expires_at: until,
-            }));
-        }
-
-        let change = |case: &mut Case| {
-            case.apply_event(Event::Expire)?;
-            let limit = case
-                .certificate_expiry_day_and_limit()
-                .map_or("its last day", |(_, limit)| limit.description());
-            let reason = format!("{limit} ended before the certificate was issued");
-            Ok(AuditEvent::with_reason("EXPIRED", &reason))
-        };
-        self.change_case(claim, &change).await?;
-        Ok(None)
     }
 
     /// Signs, logs and certifies a batch. Returns for each case whether it was certified, and leaves out cases whose certificate

@@ -30,14 +30,10 @@ impl Worker {
         claimed: Vec<ClaimedCase>,
     ) -> usize {
         let cases: Vec<&Case> = claimed.iter().map(|(_, tracked)| &tracked.case).collect();
-        let standings = futures::try_join!(
-            self.case_store.find_compliance_of_cases(tenant, &cases),
-            self.judge.sales.find_terms(tenant, &cases),
-        );
-        let standings = match standings {
-            Ok((compliance_statuses, terms)) => compliance_statuses.into_iter().zip(terms),
+        let own_records = match self.judge.read_own_records(tenant, &cases).await {
+            Ok(own_records) => own_records,
             Err(error) => {
-                tracing::warn!(%error, "the standings of exporters could not be read; their cases are tried again when their leases end");
+                tracing::warn!(%error, "the records of exporters and sales could not be read; their cases are tried again when their leases end");
                 return 0;
             }
         };
@@ -52,9 +48,8 @@ impl Worker {
 
         let mut in_progress: Vec<CaseInProgress> =
             claimed.into_iter().map(CaseInProgress::new).collect();
-        for (progress, (compliance, terms)) in in_progress.iter_mut().zip(standings) {
-            progress.update.tracked.case.compliance = compliance;
-            progress.update.tracked.case.admitted_bars = terms.admitted_bars;
+        for (progress, records) in in_progress.iter_mut().zip(own_records) {
+            records.copy_into(&mut progress.update.tracked.case);
             let begun = progress.start_gathering();
             progress.ok_or_mark_failed(begun);
         }

@@ -1,22 +1,19 @@
 //! Effects of a re-evaluation on a certificate: suspension, reinstatement, or the end of its case by deregistration.
 
 use time::Date;
-
 use tongguan_vocabulary::day_in_china;
-use uuid::Uuid;
 
 use super::Worker;
 use crate::cases::domain::Case;
 use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::ground::Ground;
-use crate::cases::service::judge::reevaluation::ApprovedCase;
+use crate::cases::domain::judgement::{Approval, StaleJudgement};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::claim::CaseClaim;
 use crate::certificates::domain::approved;
-use crate::certificates::domain::certificate::CertificateState;
-use crate::certificates::service::approval::suspend_certificate;
 use crate::certificates::service::exits::find_doubt_about_exit;
-use crate::certificates::store::IssuedCertificate;
+use crate::certificates::service::standing::suspend_certificate;
+use crate::certificates::store::{CertificateChange, IssuedCertificate};
 use crate::error::Error;
 
 impl Worker {
@@ -28,7 +25,11 @@ impl Worker {
         case: &Case,
         day: Date,
     ) -> Result<(), Error> {
-        let Some((_, certificate_state)) = self.current_certificate_state(claim, case).await?
+        let mut certificates = self
+            .certificate_store
+            .find_current_certificates(&[case])
+            .await?;
+        let Some(certificate_state) = certificates.remove(&case.id).map(|issued| issued.state)
         else {
             return Ok(());
         };
@@ -46,9 +47,11 @@ impl Worker {
         });
         if let Some(ground) = too_early.or_else(|| find_doubt_about_exit(case, &certificate_state))
         {
-            return self
-                .suspend_case(claim, case, &ChangeAfterDecision::question(ground))
-                .await;
+            let change = ChangeAfterDecision::question(ground);
+            if !case.has_recorded(&change) {
+                self.suspend_case(claim, case, &change).await?;
+            }
+            return Ok(());
         }
 
         let deregister = |case: &mut Case| {
@@ -61,79 +64,25 @@ impl Worker {
         self.change_case(claim, &deregister).await
     }
 
-    /// Suspends the certificate. If it was already used, only an event is recorded.
+    /// Suspends the certificate of a case as it was `judged`. If the certificate was already used, only an event is recorded.
     pub(super) async fn suspend_case(
         &self,
         claim: &CaseClaim,
-        case: &Case,
+        judged: &Case,
         change: &ChangeAfterDecision,
     ) -> Result<(), Error> {
-        let reason = change.reason.as_str();
-        let is_same_reason = case.suspended_because.as_deref() == Some(reason);
-        let Some((id, certificate_state)) = self.current_certificate_state(claim, case).await?
-        else {
-            return Ok(());
-        };
-
-        // Officers may have settled this very reason while the car was judged. Their decision is the later one.
-        if is_same_reason && certificate_state.is_usable() && self.is_reinstated(claim).await? {
-            return Ok(());
-        }
-
-        // The certificate may only seem expired, by a clock that is ahead. It must not be valid again when the clock is corrected.
-        let is_valid_before_jump = certificate_state == CertificateState::Expired
-            && self.is_in_clock_jump(case.certificate_until).await?;
-
-        match certificate_state {
-            CertificateState::Expired
-                if is_valid_before_jump && change.bans_export && !is_same_reason =>
-            {
-                self.store_suspension(claim, id, change).await
-            }
-            CertificateState::Used { .. } if !is_same_reason => {
-                let record = |case: &mut Case| {
-                    case.record_change_after_decision(change);
-                    Ok(
-                        AuditEvent::with_reason("EVIDENCE_CHANGED_AFTER_USE", reason)
-                            .with_certificate(id),
-                    )
-                };
-                self.change_case(claim, &record).await
-            }
-            // The certificate is already suspended for this reason. Only a change of `bans_export` would need a write.
-            CertificateState::Suspended { .. }
-                if is_same_reason && case.barred == change.bans_export =>
-            {
-                Ok(())
-            }
-            CertificateState::Live
-            | CertificateState::Reserved { .. }
-            | CertificateState::Suspended { .. } => self.store_suspension(claim, id, change).await,
-            _ => Ok(()),
-        }
-    }
-
-    async fn store_suspension(
-        &self,
-        claim: &CaseClaim,
-        id: Uuid,
-        change: &ChangeAfterDecision,
-    ) -> Result<(), Error> {
-        let context = self.callers.system_context(&claim.tenant);
         let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
-            suspend_certificate(issued, case, change, context.at)
+            // Officers may have settled this very reason while the car was judged. Their decision is the later one.
+            if judged.has_recorded(change) && case.suspended_because.is_none() {
+                return Err(StaleJudgement.into());
+            }
+            suspend_certificate(issued, case, change, self.clock.now())
         };
-        self.certificate_store
-            .change_claimed_certificate(claim, &context, id, &suspend)
-            .await
-    }
 
-    /// True if the stored case has no reason for a suspension any more.
-    async fn is_reinstated(&self, claim: &CaseClaim) -> Result<bool, Error> {
-        let stored = self.queue.load_claimed_cases(vec![claim.clone()]).await?;
-        Ok(stored
-            .iter()
-            .any(|(_, tracked)| tracked.case.suspended_because.is_none()))
+        match self.change_certificate(claim, judged, &suspend).await {
+            Err(Error::Stale(_)) => Ok(()),
+            result => result,
+        }
     }
 
     /// Records the id of the inspection whose values its body is asked to confirm. An empty `inspection` records that the request
@@ -163,51 +112,58 @@ impl Worker {
         self.change_case(claim, &record).await
     }
 
-    /// Reinstates a suspended certificate once the reason is gone.
+    /// Reinstates a suspended certificate once the reason is gone. A used one only loses its recorded change.
     pub(super) async fn reinstate_certificate(
         &self,
         claim: &CaseClaim,
         case: &Case,
-        approved_case: &ApprovedCase,
+        approval: &Approval,
+        inspection_to_confirm: &str,
     ) -> Result<(), Error> {
-        let Some((id, CertificateState::Suspended { reason, .. })) =
-            self.current_certificate_state(claim, case).await?
-        else {
-            return Ok(());
-        };
-
         // After a loss of data, the reason may only be forgotten. An officer can still reinstate the certificate.
         if self.may_have_lost_evidence(&claim.tenant).await? {
             return Ok(());
         }
 
-        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            approved::reinstate(&approved_case.approval, &mut issued.state, case)?;
-            case.inspection_to_confirm
-                .clone_from(&approved_case.inspection_to_confirm);
-            let why = format!("gone: {reason}");
-            Ok(AuditEvent::with_reason("CERTIFICATE_REINSTATED", &why).with_certificate(issued.id))
+        let reinstate = |issued: &mut IssuedCertificate, case: &mut Case| {
+            let why = format!(
+                "gone: {}",
+                case.suspended_because.as_deref().unwrap_or_default()
+            );
+            let kind = if case.is_certificate_used {
+                approval.ensure_covers(case)?;
+                case.clear_change_after_decision();
+                "EVIDENCE_CHANGED_AFTER_USE"
+            } else {
+                approved::reinstate(approval, &mut issued.state, case)?;
+                inspection_to_confirm.clone_into(&mut case.inspection_to_confirm);
+                "CERTIFICATE_REINSTATED"
+            };
+            Ok(AuditEvent::with_reason(kind, &why).with_certificate(issued.id))
         };
-        let context = self.callers.system_context(&claim.tenant);
-        self.certificate_store
-            .change_claimed_certificate(claim, &context, id, &change)
-            .await
+        self.change_certificate(claim, case, &reinstate).await
     }
 
-    /// The id of the case's certificate, and its state as of now. `None` if the case has no certificate.
-    async fn current_certificate_state(
+    /// Changes the certificate of a claimed case in the name of the service.
+    pub(super) async fn change_certificate(
         &self,
         claim: &CaseClaim,
         case: &Case,
-    ) -> Result<Option<(Uuid, CertificateState)>, Error> {
+        change: CertificateChange<'_>,
+    ) -> Result<(), Error> {
         let Some(id) = case.certificate else {
-            return Ok(None);
+            return Ok(());
         };
-        let issued = self
-            .certificate_store
-            .find_certificate(&claim.tenant, id)
-            .await?;
-        let now = self.clock.now();
-        Ok(issued.map(|issued| (id, issued.state.as_of(now, issued.expires_at))))
+        let context = self.callers.system_context(&claim.tenant);
+        let store = &self.certificate_store;
+
+        match store
+            .change_claimed_certificate(claim, &context, id, change)
+            .await
+        {
+            // Another caller has changed the certificate since it was read, so the car is judged again.
+            Err(Error::Certificate(_)) => Err(Error::LeaseLost { id: claim.id }),
+            result => result,
+        }
     }
 }

@@ -494,10 +494,12 @@ async fn peer_outage_does_not_change_a_decision(db: Database) {
     tokio::time::timeout(std::time::Duration::from_mins(1), failed)
         .await
         .unwrap();
+    let case = env.get_case(&case_id).await;
+    assert_eq!(case.suspended_because, "", "the worker knows nothing yet");
     assert_eq!(
         env.verification_verdict(&id).await,
-        pb::Verdict::Valid,
-        "nothing is known yet"
+        pb::Verdict::Revoked,
+        "a verification reads the registry itself"
     );
 
     // The lease of the case serves as a pause; then the worker checks the case again.

@@ -98,9 +98,18 @@ impl Round {
         assert!(standing <= 1, "the car has {standing} certificates");
     }
 
-    /// The background worker suspends the certificate, and customs cannot reserve it.
+    /// The certificate does not verify at once, the background worker suspends it, and customs
+    /// cannot reserve it.
     async fn check_is_not_valid(&self, certificate_id: &str) {
         let path = format!("/v1/certificates/{certificate_id}");
+        let qr_text = self.platform.get(CUSTOMS, &path).await["qrText"].take();
+        let request = json!({ "qrText": qr_text });
+        let verified = self
+            .platform
+            .post(CUSTOMS, "/v1/certificates:verify", request)
+            .await;
+        assert_ne!(verified["verdict"], "VERDICT_VALID", "{verified}");
+
         self.platform
             .wait_for(CUSTOMS, &path, |certificate| {
                 certificate["state"] != "STATE_LIVE"

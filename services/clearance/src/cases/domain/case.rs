@@ -490,6 +490,11 @@ impl Case {
         }
     }
 
+    /// True if the case is READY, and its licence is not applied for.
+    pub fn awaits_application(&self) -> bool {
+        self.state == State::Ready && self.applied_on.is_none()
+    }
+
     /// True if the case has a certificate, and its exit is not recorded yet.
     pub fn is_certified(&self) -> bool {
         matches!(self.state, State::Certified | State::Reserved)

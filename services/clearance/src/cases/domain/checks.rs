@@ -14,7 +14,7 @@ use time::Date;
 use tongguan_vocabulary::evidence::FindingKind;
 use tongguan_vocabulary::stored_text::{join_named_value, split_named_value};
 
-pub use self::inspected::list_inspected_damage;
+pub use self::inspected::{find_age_limit_of_report, list_inspected_damage};
 pub(crate) use self::table::{FINDING_ON_PAPER, INSPECTED_DAMAGE, REPORT_TOO_OLD};
 use super::case::{Case, Trip};
 use super::evidence::{FactMap, GatheredEvidence, RuleReason};

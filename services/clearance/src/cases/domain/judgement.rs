@@ -277,6 +277,23 @@ fn find_car_unlike_its_application(
 }
 
 impl Judgement {
+    /// A judgement with only this against the car, for tests of what follows from one.
+    #[cfg(test)]
+    pub(crate) fn for_test(case: &Case, change: Option<ChangeAfterDecision>) -> Self {
+        let objections = change.into_iter().flat_map(Objection::from_change);
+        Self {
+            stamp: CaseStamp::of(case),
+            objections: objections.collect(),
+            blocker: None,
+            evaluation: None,
+            vehicle: None,
+            corrections: Vec::new(),
+            avoids_ban_by_changes: false,
+            ship_by: None,
+            news: None,
+        }
+    }
+
     /// Approves the car, or says what stands against it. `case` holds the officers' answers.
     pub fn approve(&self, case: &Case) -> Result<Approval, ChangeAfterDecision> {
         let open = self.open_objections(case);
@@ -337,6 +354,23 @@ impl Judgement {
         self.objections
             .iter()
             .filter(|objection| objection.weight() == Weight::Ban || !is_settled(objection))
+            .collect()
+    }
+
+    /// The rules and checks among the open objections, as the reasons of a decision would name them.
+    pub fn list_open_reasons(&self, case: &Case) -> Vec<Reason> {
+        let to_reason = |objection: &Objection| {
+            Some(Reason {
+                severity: match objection.weight() {
+                    Weight::Ban => ReasonSeverity::Refuses,
+                    _ => ReasonSeverity::NeedsInformation,
+                },
+                rule: objection.rule()?.clone(),
+            })
+        };
+        self.open_objections(case)
+            .into_iter()
+            .filter_map(to_reason)
             .collect()
     }
 

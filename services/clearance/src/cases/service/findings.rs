@@ -1,23 +1,16 @@
 //! Reads what the registry and the inspection service know about one car now, for readers who do not decide on it.
 
+use tongguan_vocabulary::Tenant;
 use tongguan_vocabulary::evidence::{CarReading, OtherReports};
-use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Cases;
 use super::judge::car_history::HistoryUse;
+use super::judge::current_evidence::AvailableEvidence;
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::CarHistory;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::error::Error;
-use crate::peers::default_on_outage;
-
-/// The evidence about a car, as far as the services answered.
-pub(crate) struct AvailableEvidence {
-    pub(crate) gathered: GatheredEvidence,
-    /// The services that did not answer.
-    pub(crate) unreachable: Vec<&'static str>,
-}
 
 /// The facts about a car that every reader of its case is told.
 #[derive(Default)]
@@ -43,33 +36,16 @@ impl Disclosure {
 }
 
 impl Cases {
-    /// Reads the vehicle, the inspection and the findings of a car. If a service is down, its part is left out.
-    pub(crate) async fn read_available_evidence(
-        &self,
-        tenant: &Tenant,
-        vin: Vin,
-    ) -> AvailableEvidence {
-        let (vehicle, history) = futures::join!(
-            self.peers.get_vehicle(tenant, vin),
-            self.peers.find_inspection(tenant, vin)
-        );
-
-        let mut unreachable = Vec::new();
-        let vehicle = default_on_outage(vehicle, "registry", &mut unreachable);
-        let history = default_on_outage(history, "inspection", &mut unreachable);
-        AvailableEvidence {
-            gathered: GatheredEvidence::from_records(vehicle, history),
-            unreachable,
-        }
-    }
-
     /// Reads the evidence about the car of a tenant's case, and returns what readers are told.
     pub(crate) async fn read_disclosure(
         &self,
         tenant: &Tenant,
         case: &mut Case,
     ) -> Result<Disclosure, Error> {
-        let mut evidence = self.read_available_evidence(tenant, case.vin).await;
+        let mut evidence = self
+            .judge
+            .read_available_evidence_of(tenant, case.vin)
+            .await;
         self.disclose_car(tenant, case, &mut evidence).await
     }
 

@@ -1,15 +1,18 @@
 //! The judgement of a case: its evidence, what is known about its car elsewhere, and what changed since its decision.
 
+pub(crate) mod application;
 pub(crate) mod car_history;
 pub(crate) mod current_evidence;
 pub(crate) mod evidence_set;
 pub(crate) mod judging;
+mod own_records;
 mod paper_report;
 pub(crate) mod reevaluation;
 pub(crate) mod screening;
 
 use std::sync::Arc;
 
+use tokio::sync::Notify;
 use tongguan_vocabulary::{Clock, Ids};
 
 use super::callers::Callers;
@@ -25,4 +28,6 @@ pub(crate) struct Judge {
     pub(crate) peers: PeerClients,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
+    /// Wakes the worker at once.
+    pub(crate) wake_worker: Arc<Notify>,
 }

@@ -57,7 +57,10 @@ impl Cases {
     pub(crate) async fn read_timeline(&self, caller: &Caller, id: Uuid) -> Result<Timeline, Error> {
         let tenant = &caller.tenant;
         let mut case = self.get_case(caller, id).await?;
-        let mut evidence = self.read_available_evidence(tenant, case.vin).await;
+        let mut evidence = self
+            .judge
+            .read_available_evidence_of(tenant, case.vin)
+            .await;
         let history = self
             .read_history_of_one_car(tenant, &mut case, &mut evidence, HistoryUse::Timeline)
             .await?;

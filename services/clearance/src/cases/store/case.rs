@@ -338,6 +338,15 @@ impl CaseStore {
         self.read_cases(tenant, ids, SELECT_WITHOUT_PARTS).await
     }
 
+    /// Like [`CaseStore::find_cases`], but without decisions.
+    pub(crate) async fn find_cases_without_decisions(
+        &self,
+        tenant: &Tenant,
+        ids: &[Uuid],
+    ) -> Result<Vec<Case>> {
+        self.read_cases(tenant, ids, SELECT_WITH_DOCUMENTS).await
+    }
+
     async fn read_cases(
         &self,
         tenant: &Tenant,

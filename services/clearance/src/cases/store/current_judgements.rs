@@ -105,7 +105,7 @@ impl CaseStore {
             ")"
         );
 
-        let trusted_time = storage::clock_guard::trusted_time(&self.db, now).await?;
+        let trusted_time = self.guard_time(now).await?.trusted;
         let [today, trusted_day] =
             [now, trusted_time].map(|time| tongguan_vocabulary::day_in_china(time).to_string());
         let due_tenant: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(FIND)

@@ -7,12 +7,12 @@ use tongguan_storage::{
     self as storage, Column, Database, PushRows as _, Result, Tx, WriteLock as _, build_query,
     execute, on,
 };
-use tongguan_vocabulary::{StreamCursor, Tenant};
+use tongguan_vocabulary::{StreamCursor, Tenant, Vin};
 
-use super::ISSUER;
 use super::case_keys::key_columns;
 use super::claim::CaseClaim;
 use super::work::WorkQueue;
+use super::{CaseStore, ISSUER};
 use crate::cases::domain::Case;
 use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
 use crate::failpoints::{transaction, with_fail_points};
@@ -152,6 +152,23 @@ impl WorkQueue {
             )?;
         }
         Ok(())
+    }
+}
+
+impl CaseStore {
+    /// Like [`mark_for_reevaluation`], in a transaction of its own.
+    pub(crate) async fn mark_cars_for_reevaluation(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Result<()> {
+        let cars: Vec<_> = vins
+            .iter()
+            .map(|vin| AffectedCases::Vin(vin.to_string()))
+            .collect();
+        storage::transaction!(self.db, storage::Error, |tx| {
+            mark_for_reevaluation(tx, tenant, &cars).await.map(drop)
+        })
     }
 }
 

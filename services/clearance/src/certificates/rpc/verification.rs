@@ -38,14 +38,11 @@ pub(crate) async fn verify_certificate(
             .note_authoritys_comparison(caller, &mut verified, seen)
             .await;
     }
-    service.add_background(&mut verified).await;
+    service.add_background(&mut verified);
     if refuses_test {
         verified.refuse_if_test();
     }
-    let (findings, conditions) = tokio::join!(
-        service.find_findings_of_verified_certificate(&verified),
-        service.find_conditions_of_verified_certificate(&verified),
-    );
+    let (findings, conditions) = service.read_findings_and_conditions(&mut verified).await;
     Ok(wire::encode_verification(
         verified,
         findings,

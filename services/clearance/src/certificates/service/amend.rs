@@ -8,8 +8,9 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
-use super::issue::{SigningRequest, end_of_day, parse_compared_field};
+use super::issue::{SigningRequest, parse_compared_field};
 use super::requests::AmendRequest;
+use crate::cases::domain::calendar::end_of_day_in_china;
 use crate::cases::domain::case::VehicleSummary;
 use crate::cases::domain::judgement::StaleJudgement;
 use crate::cases::domain::{Case, Event, state_chart};
@@ -162,14 +163,14 @@ fn choose_expiry(
     requested_day: Option<Date>,
     now: OffsetDateTime,
 ) -> Result<OffsetDateTime, Error> {
-    let latest_end = Certificates::certificate_expiry(case).unwrap_or(replaced_end);
+    let latest_end = case.certificate_expiry().unwrap_or(replaced_end);
     let end = requested_day
-        .map_or(replaced_end, end_of_day)
+        .map_or(replaced_end, end_of_day_in_china)
         .min(latest_end);
 
     if end <= now {
         let problem = match case.certificate_expiry_day_and_limit() {
-            Some((last, limit)) if end_of_day(last) == end => {
+            Some((last, limit)) if end_of_day_in_china(last) == end => {
                 format!("is over already: {} ended on {last}", limit.description())
             }
             _ => "is over already".to_owned(),
@@ -235,8 +236,8 @@ fn ensure_validity_within_limit(
     };
 
     let mut violations = Violations::default();
-    let requested_end = requested_day.map_or(replaced_end, end_of_day);
-    violations.check(requested_end <= end_of_day(last), "valid_until", || {
+    let requested_end = requested_day.map_or(replaced_end, end_of_day_in_china);
+    violations.check(requested_end <= end_of_day_in_china(last), "valid_until", || {
         let limit = limit.description();
         match requested_day {
             Some(day) => FieldFault::too_late(

@@ -146,7 +146,7 @@ pub(super) fn verification_to_error(verified: Verification) -> Error {
         Reason::StatusUnavailable => {
             let id = verified.id.unwrap_or_default();
             let unknown = Error::CertificateNotFound { id };
-            return verified.outage.map_or(unknown, Error::Storage);
+            return verified.failure.unwrap_or(unknown);
         }
         Reason::Revoked => "REVOKED",
         Reason::Suspended => "SUSPENDED",

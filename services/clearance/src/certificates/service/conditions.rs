@@ -1,13 +1,15 @@
 //! What a certificate does not say itself: the requirements that its car has still to meet, and its caveats.
 
+use std::collections::BTreeMap;
+
 use tongguan_certificate::Condition;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::current_judgement::is_condition;
+use crate::cases::domain::current_judgement::{CurrentJudgement, is_condition};
 use crate::cases::domain::evidence::RuleReason;
-use crate::cases::domain::{Case, State};
+use crate::cases::domain::{Case, Decision, State};
 use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -20,28 +22,67 @@ impl Certificates {
         tenant: &Tenant,
         case_id: Uuid,
     ) -> Result<Vec<Condition>, Error> {
-        if let Some(current) = self
+        let current = self
             .case_store
             .find_current_judgement(tenant, case_id)
-            .await?
-        {
-            return Ok(current.conditions.iter().map(to_condition).collect());
+            .await?;
+        let case = self.case_store.find_case(tenant, case_id).await?;
+        let decision = case.and_then(|case| case.decision);
+        Ok(self
+            .list_conditions(tenant, current.as_ref(), decision)
+            .await)
+    }
+
+    /// The conditions of the current judgement, or else those of the decision.
+    pub(super) async fn list_conditions(
+        &self,
+        tenant: &Tenant,
+        current: Option<&CurrentJudgement>,
+        decision: Option<Decision>,
+    ) -> Vec<Condition> {
+        if let Some(current) = current {
+            return current.conditions.iter().map(to_condition).collect();
         }
 
-        let case = self.case_store.find_case(tenant, case_id).await?;
-        let Some(mut decision) = case.and_then(|case| case.decision) else {
-            return Ok(Vec::new());
+        let Some(mut decision) = decision else {
+            return Vec::new();
         };
         decision.reasons.retain(|reason| is_condition(&reason.rule));
         self.cases.add_rule_texts(tenant, &mut decision).await;
-        Ok(decision
+        decision
             .reasons
             .iter()
             .map(|reason| to_condition(&reason.rule))
-            .collect())
+            .collect()
     }
 
-    /// Reads the warnings about a certificate that its state does not show.
+    /// For each case whose certificate is unused, the declaration that has used its licence; empty if none has.
+    pub(crate) async fn find_used_licences(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<BTreeMap<Uuid, String>, Error> {
+        let mut by_batch: BTreeMap<Uuid, Vec<Uuid>> = BTreeMap::new();
+        for case in cases {
+            if let (State::Certified, Some(batch)) = (case.state, case.batch) {
+                by_batch.entry(batch).or_default().push(case.id);
+            }
+        }
+
+        let mut declarations = BTreeMap::new();
+        for (id, case_ids) in by_batch {
+            if let Some(batch) = self.licence_store.find_batch(tenant, id).await? {
+                declarations.extend(
+                    case_ids
+                        .into_iter()
+                        .map(|case| (case, batch.declaration.clone())),
+                );
+            }
+        }
+        Ok(declarations)
+    }
+
+    /// Reads the warnings about a certificate that its state does not show, as the worker last stored them.
     pub(crate) async fn read_caveats(
         &self,
         tenant: &Tenant,
@@ -60,11 +101,8 @@ impl Certificates {
             .find_current_judgement(tenant, case.id)
             .await?;
 
-        let mut licence_used_for = String::new();
-        if let (State::Certified, Some(batch)) = (case.state, case.batch) {
-            let batch = self.licence_store.find_batch(tenant, batch).await?;
-            licence_used_for = batch.map(|batch| batch.declaration).unwrap_or_default();
-        }
+        let mut used_licences = self.find_used_licences(tenant, &[&case]).await?;
+        let licence_used_for = used_licences.remove(&case.id).unwrap_or_default();
         Ok(issued.list_caveats(&case, current.as_ref(), licence_used_for))
     }
 

@@ -4,14 +4,14 @@
 
 use std::collections::BTreeSet;
 
-use time::{Date, Duration, OffsetDateTime};
+use time::OffsetDateTime;
 use tongguan_certificate::record::{
     self, Compared, EvidenceKind, Outcome as SignedOutcome, PackRef, StatusRef, Vehicle,
 };
 use tongguan_certificate::{Digest, Record, Salt, Signer as _};
 
 use super::Certificates;
-use crate::cases::domain::calendar::start_of_day_in_china;
+use crate::cases::domain::calendar::end_of_day_in_china;
 use crate::cases::domain::case::ExpiryLimit;
 use crate::cases::domain::decision::RulePackReference;
 use crate::cases::domain::judgement::Approval;
@@ -33,12 +33,6 @@ pub(crate) struct SigningRequest<'a> {
 }
 
 impl Certificates {
-    /// The instant at which a case's certificate expires, set by the earliest of its limits.
-    pub(crate) fn certificate_expiry(case: &Case) -> Option<OffsetDateTime> {
-        case.certificate_expiry_day_and_limit()
-            .map(|(last, _)| end_of_day(last))
-    }
-
     /// Allocates status list indexes, and signs a certificate for each approved case. The result is `None`
     /// for a case whose data makes no valid certificate. Nothing is stored or logged yet.
     pub(crate) async fn sign_certificates(
@@ -198,7 +192,7 @@ impl Certificates {
         // If the certificate does not end at the case's earliest limit, an officer chose its last day.
         let limit = case
             .certificate_expiry_day_and_limit()
-            .filter(|(last, _)| end_of_day(*last) == issued.expires_at);
+            .filter(|(last, _)| end_of_day_in_china(*last) == issued.expires_at);
         case.certificate_limit = Some(limit.map_or(ExpiryLimit::Officer, |(_, limit)| limit));
         case.certified_at = case.certified_at.or(Some(issued.issued_at));
 
@@ -209,11 +203,6 @@ impl Certificates {
         };
         Ok(AuditEvent::with_reason(kind, &issued.id.to_string()))
     }
-}
-
-/// The first instant after a day in China.
-pub(super) fn end_of_day(day: Date) -> OffsetDateTime {
-    start_of_day_in_china(day) + Duration::DAY
 }
 
 fn random_salt() -> Result<Salt, Error> {

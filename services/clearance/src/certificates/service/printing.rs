@@ -13,9 +13,15 @@ use super::sources::Background;
 use crate::cases::domain::Case;
 use crate::cases::domain::case::ExpiryLimit;
 use crate::cases::domain::evidence::CarFinding;
+use crate::cases::service::judge::current_evidence::AvailableEvidence;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
+
+fn warn_of_unread_findings(error: &Error) -> Vec<CarFinding> {
+    tracing::warn!(%error, "the findings about a certified car could not be read");
+    vec![CarFinding::not_checked()]
+}
 
 impl Certificates {
     /// Returns the certificate as HTML and as PDF; each is empty if it was not requested.
@@ -58,19 +64,30 @@ impl Certificates {
 
     /// The current findings about the car of a case. If the case cannot be read, they say that nothing was checked.
     pub(super) async fn read_findings(&self, tenant: &Tenant, case_id: Uuid) -> Vec<CarFinding> {
+        match self.case_store.find_case(tenant, case_id).await {
+            Ok(Some(mut case)) => self.disclose_findings(tenant, &mut case, None).await,
+            Ok(None) => warn_of_unread_findings(&Error::CaseNotFound { id: case_id }),
+            Err(error) => warn_of_unread_findings(&error.into()),
+        }
+    }
+
+    /// The findings about the car of a case, from the evidence that the caller has read, or else from fresh evidence.
+    pub(super) async fn disclose_findings(
+        &self,
+        tenant: &Tenant,
+        case: &mut Case,
+        evidence: Option<AvailableEvidence>,
+    ) -> Vec<CarFinding> {
         let reading = async {
-            let mut case = self
-                .case_store
-                .find_case(tenant, case_id)
-                .await?
-                .ok_or(Error::CaseNotFound { id: case_id })?;
-            let disclosure = self.cases.read_disclosure(tenant, &mut case).await;
-            disclosure.map(|disclosure| disclosure.findings)
+            match evidence {
+                Some(mut evidence) => self.cases.disclose_car(tenant, case, &mut evidence).await,
+                None => self.cases.read_disclosure(tenant, case).await,
+            }
         };
-        Box::pin(reading).await.unwrap_or_else(|error| {
-            tracing::warn!(%error, "the findings about a certified car could not be read");
-            vec![CarFinding::not_checked()]
-        })
+        Box::pin(reading).await.map_or_else(
+            |error| warn_of_unread_findings(&error),
+            |disclosure| disclosure.findings,
+        )
     }
 
     /// The PDF for a reader whose right is checked already, such as a buyer with a link.

@@ -7,7 +7,6 @@ use tongguan_access::Caller;
 use tongguan_certificate::{Certificate, Record, Sources, Statement};
 use tongguan_language::headline::Headline;
 use tongguan_vocabulary::Tenant;
-use uuid::Uuid;
 
 use super::Certificates;
 use crate::cases::domain::Case;
@@ -32,19 +31,9 @@ impl Certificates {
         issued: &IssuedCertificate,
     ) -> Result<Option<Background>, Error> {
         let certificate = Certificate::from_cose(&issued.cose)?;
-        self.read_background(&caller.tenant, issued.case, certificate.record())
-            .await
-    }
-
-    /// The background of a certificate of the case with this id.
-    pub(super) async fn read_background(
-        &self,
-        tenant: &Tenant,
-        case_id: Uuid,
-        record: &Record,
-    ) -> Result<Option<Background>, Error> {
-        let case = self.case_store.find_case(tenant, case_id).await?;
-        Ok(case.and_then(|case| self.derive_background(tenant, &case, record)))
+        let tenant = &caller.tenant;
+        let case = self.case_store.find_case(tenant, issued.case).await?;
+        Ok(case.and_then(|case| self.derive_background(tenant, &case, certificate.record())))
     }
 
     /// The background of a certificate of this case; `None` if the case has no decision.

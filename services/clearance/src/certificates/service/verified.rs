@@ -6,23 +6,20 @@ use std::sync::Arc;
 use futures::StreamExt as _;
 use time::OffsetDateTime;
 use tongguan_access::Caller;
-use tongguan_certificate::{
-    Certificate, Condition, Live, Reason, Report, SeenOnCar, Side, VerifyOptions,
-};
+use tongguan_certificate::{Condition, Live, Reason, Report, SeenOnCar, Side, VerifyOptions};
 use tongguan_language::headline::HeadlineKind;
 use tongguan_rpc::Tasks;
-use tongguan_vocabulary::{Clock, Tenant, day_in_china};
+use tongguan_vocabulary::{Clock, Tenant};
 use uuid::Uuid;
-
-use tongguan_storage as storage;
 
 use super::Certificates;
 use super::abroad::CertificateAlert;
+use super::lookup::Lookup;
 use super::requests::ManifestRequest;
 use super::reservations::{find_own_reservation, office_name};
 use super::sources::Background;
+use super::standing::CertifiedCar;
 use crate::cases::domain::evidence::CarFinding;
-use crate::cases::domain::ground::Ground;
 use crate::cases::service::callers::Callers;
 use crate::cases::store::CaseStore;
 use crate::certificates::domain::car::Arrival;
@@ -32,6 +29,7 @@ use crate::certificates::domain::certificate::{CertificateState, Reservation};
 use crate::certificates::issuer::{Issuer, current_certificate_status};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
 use crate::config::Config;
+use crate::error::Error;
 use crate::peers::PeerClients;
 
 /// A certificate presented for verification.
@@ -91,32 +89,30 @@ pub(crate) struct Verification {
     /// The tenant and the id of the certificate's case, if the issuer knows the certificate.
     pub(super) case: Option<(Tenant, Uuid)>,
     /// Why the certificate's state could not be read.
-    pub(super) outage: Option<storage::Error>,
+    pub(super) failure: Option<Error>,
     pub(crate) exported: Option<ExportRecord>,
     /// The reservation, if the caller's office holds it.
     pub(crate) own_reservation: Option<Reservation>,
     /// True if the caller's office recorded the arrival.
     pub(crate) is_own_arrival: bool,
-    /// The certificate as it is stored, if it is genuine.
-    issued: Option<IssuedCertificate>,
-    /// Empty until [`Verifications::add_background`] has read them.
+    /// The certificate and its case as they stand, if the certificate is genuine.
+    car: Option<Box<CertifiedCar>>,
+    /// Empty until [`Verifications::add_background`] has added them.
     pub(crate) caveats: Caveats,
     pub(crate) side: Side,
     pub(crate) alerts: Vec<CertificateAlert>,
-    /// `None` until [`Verifications::add_background`] has read it.
+    /// `None` until [`Verifications::add_background`] has added it.
     pub(crate) background: Option<Background>,
     pub(crate) test_refusal: Option<TestRefusal>,
-    /// True if a witness disagrees with the log, so that the stored state was not trusted.
-    is_log_blocked: bool,
+    /// True if the stored state could not be read, or was not trusted because a witness disagrees with the log.
+    is_unreadable: bool,
     pub(crate) at: OffsetDateTime,
 }
 
 impl Verification {
     /// True if the database, the log or the registry could not be consulted.
     pub(crate) fn met_outage(&self) -> bool {
-        self.outage.is_some()
-            || self.is_log_blocked
-            || self.alerts.contains(&CertificateAlert::TheftNotChecked)
+        self.is_unreadable || self.alerts.contains(&CertificateAlert::TheftNotChecked)
     }
 
     /// Refuses a test certificate, and one that may be a test, for a caller who asked for that.
@@ -170,7 +166,7 @@ pub(crate) struct Verifications {
 }
 
 impl Verifications {
-    /// Verifies the signature and current state of a presented certificate, and compares it with the values `seen` on the car. If
+    /// Verifies the signature and the standing of a presented certificate, and compares it with the values `seen` on the car. If
     /// its state cannot be trusted, because the store is down or a witness of the log disagrees with it, the result is
     /// COULD_NOT_CHECK. A reservation by the caller's own office does not count against the certificate.
     pub(crate) async fn verify_certificate(
@@ -180,69 +176,33 @@ impl Verifications {
         seen: &SeenOnCar,
         side: Side,
     ) -> Verification {
-        let parsed = match presented {
-            PresentedCertificate::Text(text) => Certificate::from_qr_text(text),
-            PresentedCertificate::Cose(cose) => Certificate::from_cose(cose),
-        };
-        let record = parsed.as_ref().ok().map(Certificate::record);
-        let id = record.map(|record| record.id);
+        let mut lookups = self
+            .look_up_certificates(std::slice::from_ref(presented))
+            .await;
+        self.verify_with_lookup(caller, presented, lookups.swap_remove(0), seen, side)
+            .await
+    }
 
-        let is_log_blocked = self.issuer.ensure_signing_not_blocked().is_err();
-        let mut outage = None;
-        let mut stored = None;
-        let mut was_lost = false;
-        let mut last_day = None;
-        if let Some(record) = record
-            && !is_log_blocked
-        {
-            let lookup = async {
-                let found = self.store.find_certificate_in_any_tenant(record.id).await?;
-                was_lost =
-                    found.is_none() && self.issuer.was_lost_in_restore(&record.status).await?;
-                if let Some((tenant, issued)) = &found {
-                    let current = self
-                        .case_store
-                        .find_current_judgement(tenant, issued.case)
-                        .await?;
-                    last_day = current.and_then(|current| current.ship_by);
-                }
-                Ok::<_, tongguan_storage::Error>(found)
-            };
-            match lookup.await {
-                Ok(found) => stored = found,
-                Err(error) => {
-                    tracing::warn!(%error, "a certificate's state could not be read");
-                    outage = Some(error);
-                }
-            }
-        }
-        let case = stored
-            .as_ref()
-            .map(|(tenant, issued)| (tenant.clone(), issued.case));
-
-        // A sandbox's certificate expires by the sandbox's clock, whoever verifies it.
-        let now = match &stored {
-            Some((tenant, _)) if tenant.is_sandbox() => {
-                let clock_offset = self.peers.identity().shift(tenant);
-                self.clock.without_offset().now() + clock_offset.duration()
-            }
-            _ => self.clock.now(),
-        };
-        if let Some((_, issued)) = &mut stored {
-            issued.state = issued.state.clone().as_of(now, issued.expires_at);
-
-            // The worker stores this suspension a moment later.
-            if let Some(last_day) = last_day.filter(|day| *day < day_in_china(now))
-                && let Ok(suspended) = issued
-                    .state
-                    .suspend(&Ground::MissedLastDay { last_day }.to_string(), now)
-            {
-                issued.state = suspended;
-            }
-        }
+    async fn verify_with_lookup(
+        &self,
+        caller: Option<&Caller>,
+        presented: &PresentedCertificate,
+        lookup: Lookup,
+        seen: &SeenOnCar,
+        side: Side,
+    ) -> Verification {
+        let Lookup {
+            id,
+            found,
+            was_lost,
+            is_unreadable,
+            failure,
+            now,
+        } = lookup;
+        let stored = found.as_ref().map(|(owner, car)| (owner, &car.issued));
+        let case = stored.map(|(owner, issued)| (owner.clone(), issued.case));
 
         let own_reservation = stored
-            .as_ref()
             .zip(caller)
             .filter(|_| side == Side::Export)
             .and_then(|((owner, issued), caller)| {
@@ -252,7 +212,7 @@ impl Verifications {
         let live = match own_reservation {
             Some(_) => Some(Live::Unused),
             None if was_lost => Some(Live::Revoked),
-            None => stored.as_ref().map(current_certificate_status),
+            None => stored.map(current_certificate_status),
         };
 
         let options = VerifyOptions {
@@ -272,7 +232,7 @@ impl Verifications {
         // Export and reservation are returned only for a certificate with a valid signature.
         let is_genuine = report.record.is_some();
         let exported = stored.filter(|_| is_genuine);
-        let arrival = exported.as_ref().and_then(|issued| issued.arrival.as_ref());
+        let arrival = exported.and_then(|issued| issued.arrival.as_ref());
         let own_office = caller
             .zip(case.as_ref())
             .and_then(|(caller, (owner, _))| self.act_as_importing_office(caller, owner))
@@ -284,10 +244,10 @@ impl Verifications {
             report,
             id,
             case,
-            outage,
-            is_log_blocked,
-            exported: exported.as_ref().and_then(ExportRecord::from_certificate),
-            issued: exported,
+            failure,
+            is_unreadable,
+            exported: exported.and_then(ExportRecord::from_certificate),
+            car: found.filter(|_| is_genuine).map(|(_, car)| Box::new(car)),
             own_reservation: own_reservation.filter(|_| is_genuine),
             side,
             alerts: Vec::new(),
@@ -324,39 +284,28 @@ impl Verifications {
                 .await
         };
         match self.tasks.run_to_completion(noting).await {
-            Ok(issued) => verified.issued = Some(issued),
+            Ok(noted) => {
+                if let Some(car) = &mut verified.car {
+                    car.issued.car = noted.car;
+                    car.issued.border = noted.border;
+                }
+            }
             Err(error) => tracing::warn!(%error, "what an officer saw on a car was not recorded"),
         }
     }
 
-    /// Reads the headline, the sources and the caveats of a verified certificate. It gets none if its signature is not valid or
-    /// its case cannot be read, which changes no verdict.
-    pub(crate) async fn add_background(&self, verified: &mut Verification) {
-        let (Some(record), Some((tenant, case_id))) = (&verified.report.record, &verified.case)
+    /// Adds the headline, the sources and the caveats to a genuine certificate.
+    pub(crate) fn add_background(&self, verified: &mut Verification) {
+        let (Some(record), Some((tenant, _)), Some(car)) =
+            (&verified.report.record, &verified.case, &verified.car)
         else {
             return;
         };
 
-        match self
+        verified.background = self
             .certificates
-            .read_background(tenant, *case_id, record)
-            .await
-        {
-            Ok(background) => verified.background = background,
-            Err(error) => tracing::warn!(%error, "the case of a certificate could not be read"),
-        }
-
-        let Some(issued) = verified.issued.take() else {
-            return;
-        };
-        let caveats = self.certificates.read_caveats(tenant, &issued).await;
-        verified.caveats = caveats.unwrap_or_else(|error| {
-            tracing::warn!(%error, "the caveats of a certificate could not be read");
-            Caveats {
-                difference: issued.border.open_difference(&issued.car),
-                ..Caveats::default()
-            }
-        });
+            .derive_background(tenant, &car.case, record);
+        verified.caveats = car.list_caveats();
         if verified.caveats.is_stopped() {
             verified.alerts.push(CertificateAlert::OpenDifference);
         }
@@ -365,33 +314,23 @@ impl Verifications {
         }
     }
 
-    /// The current findings about the car of a verified certificate; none if its signature is not valid or it is not known.
-    pub(crate) async fn find_findings_of_verified_certificate(
+    /// The findings and the conditions of a genuine certificate's car. They come from the evidence by which the car was judged,
+    /// so that no finding contradicts the verdict.
+    pub(crate) async fn read_findings_and_conditions(
         &self,
-        verified: &Verification,
-    ) -> Vec<CarFinding> {
-        match (&verified.report.record, &verified.case) {
-            (Some(_), Some((tenant, case_id))) => {
-                self.certificates.read_findings(tenant, *case_id).await
-            }
-            _ => Vec::new(),
-        }
-    }
-
-    /// The conditions of a verified certificate; none if its signature is not valid or its case cannot be read.
-    pub(crate) async fn find_conditions_of_verified_certificate(
-        &self,
-        verified: &Verification,
-    ) -> Vec<Condition> {
-        let (Some(_), Some((tenant, case_id))) = (&verified.background, &verified.case) else {
-            return Vec::new();
+        verified: &mut Verification,
+    ) -> (Vec<CarFinding>, Vec<Condition>) {
+        let (Some((tenant, _)), Some(mut car)) = (&verified.case, verified.car.take()) else {
+            return (Vec::new(), Vec::new());
         };
 
-        let conditions = self.certificates.read_conditions(tenant, *case_id).await;
-        conditions.unwrap_or_else(|error| {
-            tracing::warn!(%error, "the conditions of a certificate could not be read");
-            Vec::new()
-        })
+        let decision = car.case.decision.clone();
+        tokio::join!(
+            self.certificates
+                .disclose_findings(tenant, &mut car.case, car.evidence.take()),
+            self.certificates
+                .list_conditions(tenant, car.current.as_ref(), decision),
+        )
     }
 
     /// Verifies many texts on all cores, and keeps their order.
@@ -411,13 +350,23 @@ impl Verifications {
                 let caller = caller.cloned();
                 self.tasks.run_to_completion(async move {
                     let nothing_seen = SeenOnCar::default();
+                    let chunk: Vec<_> = chunk.into_iter().map(PresentedCertificate::Text).collect();
+                    let lookups = service.look_up_certificates(&chunk).await;
+
                     let mut verifications = Vec::with_capacity(CHUNK_SIZE);
-                    for text in chunk {
-                        let presented = PresentedCertificate::Text(text);
+                    for (presented, lookup) in chunk.iter().zip(lookups) {
                         let mut verified = service
-                            .verify_certificate(caller.as_ref(), &presented, &nothing_seen, side)
+                            .verify_with_lookup(
+                                caller.as_ref(),
+                                presented,
+                                lookup,
+                                &nothing_seen,
+                                side,
+                            )
                             .await;
-                        service.add_background(&mut verified).await;
+                        service.add_background(&mut verified);
+                        // A ship has thousands of cars, and its lines show nothing more of their cases.
+                        verified.car = None;
                         verifications.push(verified);
                     }
                     verifications

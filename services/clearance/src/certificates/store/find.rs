@@ -1,5 +1,7 @@
 //! Finds cases and certificates by the numbers on customs documents.
 
+use std::collections::BTreeMap;
+
 use tongguan_storage::{Result, build_query, chunks, on, push_list};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -34,11 +36,35 @@ impl CertificateStore {
         Ok(case_ids)
     }
 
+    /// The certificate of each of these cases that has one, by the id of its case.
+    pub(crate) async fn find_current_certificates(
+        &self,
+        cases: &[&Case],
+    ) -> Result<BTreeMap<Uuid, IssuedCertificate>> {
+        let wanted: BTreeMap<Uuid, Uuid> = cases
+            .iter()
+            .filter_map(|case| Some((case.id, case.certificate?)))
+            .collect();
+        let case_ids: Vec<Uuid> = wanted.keys().copied().collect();
+
+        let certificates = self.list_certificates_of_cases(&case_ids).await?;
+        Ok(certificates
+            .into_iter()
+            .filter(|issued| wanted.get(&issued.case) == Some(&issued.id))
+            .map(|issued| (issued.case, issued))
+            .collect())
+    }
+
     /// Every certificate that was issued for these cases, the newest first.
     pub(crate) async fn list_certificates_of(
         &self,
         cases: &[Case],
     ) -> Result<Vec<IssuedCertificate>> {
+        let case_ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
+        self.list_certificates_of_cases(&case_ids).await
+    }
+
+    async fn list_certificates_of_cases(&self, cases: &[Uuid]) -> Result<Vec<IssuedCertificate>> {
         const READ: &str = "
             select body, cose
             from certificates
@@ -49,7 +75,7 @@ impl CertificateStore {
                 &self.db,
                 READ,
                 |query| {
-                    push_list(&mut query, chunk.iter().map(|case| case.id));
+                    push_list(&mut query, chunk.iter().copied());
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;

@@ -12,9 +12,7 @@ use crate::cases::domain::{Case, DecisionOutcome, State};
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
 use crate::licences::domain::amendment::check_licence_covers_trip;
-use crate::licences::domain::{
-    Batch, BatchState, LicenceScheduleLine, RecordedLicence, build_schedule_line,
-};
+use crate::licences::domain::{Batch, BatchState, RecordedLicence};
 use crate::licences::store::BatchChange;
 
 impl Licences {
@@ -49,17 +47,17 @@ impl Licences {
                 .idempotent_request(caller, "RecordLicence", &request_id, &(id, &record));
 
         let today = self.clock.today_in_china();
-        let schedule = self
-            .find_schedule_awaiting_licence(&context.tenant, id)
+        let awaiting = self
+            .find_cases_awaiting_licence(&context.tenant, id)
             .await?;
         let date_problems = if record.issued < today {
-            self.find_problems_on_day_of_issue(&context.tenant, id, &schedule, record.issued)
+            self.find_problems_on_day_of_issue(&context.tenant, &awaiting, record.issued)
                 .await?
         } else {
             Vec::new()
         };
-        let banned_cars = self
-            .find_newly_banned_cars(&context.tenant, &schedule, today)
+        let new_problems = self
+            .find_problems_since_application(&context.tenant, &awaiting)
             .await?;
         // A simulated licence has no official number.
         let objection = if record.simulated {
@@ -109,7 +107,7 @@ impl Licences {
                 problems.extend(find_pending_refusals(batch, cases, &authorities));
             }
             problems.extend(date_problems.iter().cloned());
-            problems.extend(banned_cars.iter().cloned());
+            problems.extend(new_problems.iter().cloned());
             if !problems.is_empty() {
                 return Err(Error::LicenceRule { problems });
             }
@@ -157,24 +155,33 @@ impl Licences {
                     .await?,
             );
             problems.extend(
-                self.find_newly_banned_cars(tenant, build_schedule_line(case).as_slice(), today)
+                self.find_problems_since_application(tenant, std::slice::from_ref(case))
                     .await?,
             );
         }
         Ok(problems)
     }
 
-    /// Reads the licence schedule of a batch. Returns no lines if the batch is licensed or cancelled.
-    async fn find_schedule_awaiting_licence(
+    /// Reads the cases of a batch, without their documents. Returns none if the batch is licensed or cancelled.
+    async fn find_cases_awaiting_licence(
         &self,
         tenant: &Tenant,
         batch_id: Uuid,
-    ) -> Result<Vec<LicenceScheduleLine>, Error> {
+    ) -> Result<Vec<Case>, Error> {
         let batch = self.store.find_batch(tenant, batch_id).await?;
-        Ok(batch
+        let ids: Vec<Uuid> = batch
+            .iter()
             .filter(|batch| matches!(batch.state, BatchState::Open | BatchState::Submitted))
-            .map(|batch| batch.lines)
-            .unwrap_or_default())
+            .flat_map(|batch| &batch.lines)
+            .map(|line| line.case)
+            .collect();
+
+        let mut cases = self
+            .case_store
+            .find_cases_without_documents(tenant, &ids)
+            .await?;
+        cases.retain(|case| case.batch == Some(batch_id));
+        Ok(cases)
     }
 
     /// Returns the problems of a licence that was issued before its batch was submitted here. The application was then made by
@@ -182,17 +189,9 @@ impl Licences {
     async fn find_problems_on_day_of_issue(
         &self,
         tenant: &Tenant,
-        batch_id: Uuid,
-        schedule: &[LicenceScheduleLine],
+        cases: &[Case],
         issued_on: Date,
     ) -> Result<Vec<FieldFault>, Error> {
-        let case_ids: Vec<Uuid> = schedule.iter().map(|line| line.case).collect();
-        let mut cases = self
-            .case_store
-            .find_cases_without_documents(tenant, &case_ids)
-            .await?;
-        cases.retain(|case| case.batch == Some(batch_id));
-
         let was_submitted_after_issue = |case: &Case| {
             case.applied_on
                 .is_none_or(|applied_on| applied_on > issued_on)

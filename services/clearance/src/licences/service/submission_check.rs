@@ -6,14 +6,12 @@ use tongguan_vocabulary::{FieldFault, Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Licences, ensure_own_batch, ensure_state, find_unready_cases};
-use crate::cases::domain::evidence::VehicleEvidence;
-use crate::cases::domain::{Case, State};
-use crate::cases::service::judge::judging::Purpose;
-use crate::cases::service::judge::reevaluation::Reevaluation;
+use crate::cases::domain::Case;
+use crate::cases::service::judge::application::Application;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::exports::ExportGate;
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine};
+use crate::licences::domain::{Batch, BatchState};
 
 /// The submission of a batch whose cases were judged for its day.
 pub(super) struct CheckedSubmission {
@@ -96,8 +94,7 @@ impl Licences {
         self.check_submission(caller, batch_id, issued_on).await
     }
 
-    /// Reasons why these cases cannot be submitted on this date. A vehicle may have left meanwhile. The rules are evaluated again
-    /// for cases decided for another date or trip, or whose exporter's compliance status changed.
+    /// Reasons why these cases cannot be applied for on this day. A vehicle may have left meanwhile.
     pub(crate) async fn find_submission_problems(
         &self,
         tenant: &Tenant,
@@ -106,123 +103,80 @@ impl Licences {
     ) -> Result<Vec<FieldFault>, Error> {
         let cases = self
             .case_store
-            .find_cases_without_documents(tenant, cases)
+            .find_cases_without_decisions(tenant, cases)
             .await?;
         let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
         let exported = self
             .case_store
             .find_exported_vehicles(tenant, &vins, ExportGate::Certificate)
             .await?;
-
-        let mut problems = Vec::new();
-        for (case, is_exported) in cases.iter().zip(exported) {
-            if is_exported {
-                let reason = Error::VehicleExported { vin: case.vin };
-                problems.push(FieldFault::car_not_ready(
-                    case.vin.ending(),
-                    format!("case {} is not READY on {day}: {reason}", case.id),
-                ));
-            }
-        }
-
-        let case_refs: Vec<&Case> = cases.iter().collect();
-        let compliance_statuses = self
-            .case_store
-            .find_compliance_of_cases(tenant, &case_refs)
-            .await?;
-        let terms = self.judge.sales.find_terms(tenant, &case_refs).await?;
-        let changed: Vec<Uuid> = cases
-            .into_iter()
-            .zip(compliance_statuses.into_iter().zip(terms))
-            .filter(|(case, (compliance, terms))| {
-                case.application_date() != Some(day)
-                    || case.has_unjudged_trip
-                    || case.compliance != *compliance
-                    || case.admitted_bars != terms.admitted_bars
-            })
-            .map(|(case, _)| case.id)
-            .collect();
-        if changed.is_empty() {
-            return Ok(problems);
-        }
-
-        let mut changed = self.case_store.find_cases(tenant, &changed).await?;
-        for case in &mut changed {
-            case.applied_on = Some(day);
-        }
-
-        let case_refs: Vec<&Case> = changed.iter().collect();
-        let (current, in_force) = self
-            .judge
-            .read_current_evidence(tenant, &case_refs, Purpose::Review)
-            .await?;
-        let results = self
-            .judge
-            .compute_reevaluations(tenant, &case_refs, current, &in_force, day)
-            .await;
-        for (case, result) in changed.iter().zip(results) {
-            if let Reevaluation::Invalid(change) = result? {
-                let reason = change.reason;
-                problems.push(FieldFault::car_not_ready(
-                    case.vin.ending(),
-                    format!("case {} is not READY on {day}: {reason}", case.id),
-                ));
-            }
-        }
-        Ok(problems)
-    }
-
-    /// Returns one problem for each READY case whose car the registry has banned since the decision, for example as stolen.
-    ///
-    /// Returns nothing while the registry is down: the final check before the certificate asks it again.
-    pub(crate) async fn find_newly_banned_cars(
-        &self,
-        tenant: &Tenant,
-        schedule: &[LicenceScheduleLine],
-        day: Date,
-    ) -> Result<Vec<FieldFault>, Error> {
-        if schedule.is_empty() {
-            return Ok(Vec::new());
-        }
-
-        let vins: Vec<Vin> = schedule.iter().map(|line| line.vin).collect();
-        let Ok(vehicles) = self.peers.get_vehicles(tenant, &vins).await else {
-            return Ok(Vec::new());
+        let not_ready = |case: &Case, reason: String| {
+            let description = format!("case {} is not READY on {day}: {reason}", case.id);
+            FieldFault::car_not_ready(case.vin.ending(), description)
         };
 
         let mut problems = Vec::new();
-        for (line, vehicle) in schedule.iter().zip(&vehicles) {
-            // Few cars have an entry, so few are judged here. All are judged before their certificates.
-            if !vehicle.as_ref().is_some_and(has_restricting_registry_entry) {
-                continue;
-            }
-            let case = self.case_store.find_case(tenant, line.case).await?;
-            let Some(case) = case.filter(|case| case.state == State::Ready) else {
-                continue;
-            };
-
-            let ban = match self.judge.judge_for_action(tenant, &case, day).await {
-                Err(Error::Peer(_outage)) => None,
-                judgement => judgement?.find_ban(),
-            };
-            problems.extend(ban.map(|ban| {
-                FieldFault::car_not_ready(
-                    case.vin.ending(),
-                    format!(
-                        "case {} may no longer leave: {ban}; cancel the batch and form another",
-                        case.id
-                    ),
-                )
-            }));
+        for (case, _) in cases
+            .iter()
+            .zip(exported)
+            .filter(|(_, is_exported)| *is_exported)
+        {
+            problems.push(not_ready(
+                case,
+                Error::VehicleExported { vin: case.vin }.to_string(),
+            ));
         }
+
+        let mut objected = Vec::new();
+        for (case, judgement) in self
+            .judge
+            .judge_changed_cars(tenant, &cases, Application::On(day))
+            .await?
+        {
+            if let Err(change) = judgement?.approve(&case) {
+                let remedy = if change.bans_export {
+                    ""
+                } else {
+                    "; submit the case again for a new decision"
+                };
+                problems.push(not_ready(&case, format!("{}{remedy}", change.reason)));
+                objected.push(case.vin);
+            }
+        }
+        self.judge.request_reevaluation(tenant, objected).await;
         Ok(problems)
     }
-}
 
-/// Returns true if the registry has any entry that could forbid the export.
-fn has_restricting_registry_entry(vehicle: &VehicleEvidence) -> bool {
-    !vehicle.prohibitions.is_empty()
-        || !vehicle.encumbrances.is_empty()
-        || !vehicle.export_bans.is_empty()
-        || vehicle.deregistered.is_some()
+    /// Returns one problem for each READY case that has lost its permission since its application, for example by a theft.
+    ///
+    /// An outage is no problem here, because the final check before the certificate judges every car again.
+    pub(crate) async fn find_problems_since_application(
+        &self,
+        tenant: &Tenant,
+        cases: &[Case],
+    ) -> Result<Vec<FieldFault>, Error> {
+        let mut problems = Vec::new();
+        let mut objected = Vec::new();
+        for (case, judgement) in self
+            .judge
+            .judge_changed_cars(tenant, cases, Application::Granted)
+            .await?
+        {
+            let Some(change) = judgement
+                .ok()
+                .and_then(|judgement| judgement.approve(&case).err())
+            else {
+                continue;
+            };
+
+            let description = format!(
+                "case {} may no longer leave: {}; cancel the batch and form another",
+                case.id, change.reason
+            );
+            problems.push(FieldFault::car_not_ready(case.vin.ending(), description));
+            objected.push(case.vin);
+        }
+        self.judge.request_reevaluation(tenant, objected).await;
+        Ok(problems)
+    }
 }

@@ -103,7 +103,11 @@ impl SupervisionStore {
                       state: Option<&mut CertificateState>,
                       record: &mut DecisionContext| {
             let state = state.ok_or(Error::CertificateNotFound { id })?;
-            if !matches!(state, CertificateState::Suspended { .. }) {
+            // The case of an expired certificate is still open while the clock guard holds a jump.
+            if !matches!(
+                state,
+                CertificateState::Suspended { .. } | CertificateState::Expired
+            ) {
                 state.ensure_live()?;
             }
             revoke_certificate(case, state, record, action, RevocationReason::ClericalError)?;

@@ -48,12 +48,6 @@ impl TradeData {
         fields
     }
 
-    /// The bars that a submission of this case would find admitted.
-    pub fn list_admitted_bars(&self, case: &Case) -> DeclaredFacts {
-        let company = self.company.as_ref().map(super::Company::to_declared_facts);
-        list_admitted_bars(company.iter().chain([&case.declared]))
-    }
-
     /// Names each entered value in whose place the rules read another one of `judged`.
     pub fn warn_of_displaced_facts(&self, case: &Case, judged: &FactMap) -> Vec<SaleWarning> {
         let mut entered = vec![self.terms.facts.clone()];

@@ -22,6 +22,7 @@ use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::state_chart::State;
 use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::CertificateState;
+use crate::certificates::domain::standing::Standing;
 
 /// Subject of a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -385,7 +386,13 @@ pub struct TaskListInput<'a> {
     pub certificate: Option<&'a CertificateState>,
     /// What today's rules say about a permitted car, if its decision says something else.
     pub judgement: Option<&'a CurrentJudgement>,
-    /// What stands against that certificate.
+    /// How the stored state of the case differs from its records and the time.
+    pub standing: &'a Standing,
+    /// The rules and checks that keep a READY car from its application.
+    pub obstacles: &'a [Reason],
+    /// The current inspection, if it was read.
+    pub inspection: Option<&'a InspectionEvidence>,
+    /// What stands against the certificate.
     pub caveats: &'a Caveats,
     /// The documents that were filed after the decision.
     pub filed_documents: &'a [Document],
@@ -408,6 +415,11 @@ pub fn list_tasks(situation: TaskListInput<'_>) -> Vec<Task> {
             progress::list_tasks_after_expiry(situation)
         }
         State::Withdrawn | State::Invalidated | State::Expired => Vec::new(),
+        State::Certified | State::Reserved
+            if matches!(situation.standing, Standing::HeldByClock) =>
+        {
+            progress::list_tasks_during_clock_jump(situation)
+        }
         _ => {
             let mut tasks = preparation::list_preparation_tasks(situation);
             tasks.extend(progress::list_tasks_after_decision(situation));

@@ -301,7 +301,12 @@ impl Trade {
         let today = self.clock.today_in_china();
 
         let id = car.case.id;
+        let judge = &self.cases.judge;
+        let obstacle = judge
+            .find_obstacle_to_application(&caller.tenant, &car.case)
+            .await?;
         let change = |case: &mut Case| {
+            case.reopen_for_submission(obstacle.as_ref())?;
             case.submit(operation, context.at, today)?;
             car.trade.fill_case(case);
 

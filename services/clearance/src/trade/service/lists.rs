@@ -152,6 +152,7 @@ impl Trade {
         let options = ViewOptions {
             with_tasks: true,
             with_charges: true,
+            is_fresh: true,
         };
         let mut views = self.build_car_views(caller, &[staged], options).await?;
         views.pop().ok_or(Error::CaseNotFound { id })

@@ -1,5 +1,7 @@
 //! Joins a case with its vehicle, inspection, certificate and tasks.
 
+mod standing;
+
 use std::collections::BTreeMap;
 
 use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _};
@@ -10,7 +12,7 @@ use uuid::Uuid;
 
 use super::{Car, Trade};
 use crate::cases::domain::current_judgement::CurrentJudgement;
-use crate::cases::domain::decision::{DecisionInput, decide_case};
+use crate::cases::domain::decision::{DecisionInput, Reason, decide_case};
 use crate::cases::domain::evidence::{
     CarFinding, GatheredEvidence, InspectionEvidence, InspectionHistory, MaintenanceEvidence,
     VehicleEvidence,
@@ -21,8 +23,9 @@ use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, Decision, Document, State, checks, facts};
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::car_history::{CarRecordSet, HistoryUse};
-use crate::cases::service::rights::{may_see_company, redact_case};
+use crate::cases::service::rights::redact_case;
 use crate::certificates::domain::caveats::Caveats;
+use crate::certificates::domain::standing::Standing;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
@@ -44,6 +47,8 @@ pub(crate) struct ViewOptions {
     /// All tasks, the texts of their reasons, and the findings about the car.
     pub(crate) with_tasks: bool,
     pub(crate) with_charges: bool,
+    /// Judge a certified car afresh, and tell the worker of a difference. Lists show what it has stored.
+    pub(crate) is_fresh: bool,
 }
 
 /// A car as its exporter sees it.
@@ -95,6 +100,9 @@ struct CarRecords {
     has_successor: bool,
     licence_used_for: String,
     judgement: Option<CurrentJudgement>,
+    standing: Standing,
+    /// The rules and checks that keep a READY car from its application.
+    obstacles: Vec<Reason>,
     unreachable: Vec<&'static str>,
 }
 
@@ -157,32 +165,6 @@ impl Trade {
             latest.entry(issued.case).or_insert(issued);
         }
         Ok(latest)
-    }
-
-    /// For each case whose certificate is unused, the declaration that has used its licence; empty if none has.
-    async fn find_used_licences(
-        &self,
-        tenant: &Tenant,
-        cases: &[Case],
-    ) -> Result<BTreeMap<Uuid, String>, Error> {
-        let mut by_batch: BTreeMap<Uuid, Vec<Uuid>> = BTreeMap::new();
-        for case in cases {
-            if let (State::Certified, Some(batch)) = (case.state, case.batch) {
-                by_batch.entry(batch).or_default().push(case.id);
-            }
-        }
-
-        let mut declarations = BTreeMap::new();
-        for (id, case_ids) in by_batch {
-            if let Some(batch) = self.licences.store.find_batch(tenant, id).await? {
-                declarations.extend(
-                    case_ids
-                        .into_iter()
-                        .map(|case| (case, batch.declaration.clone())),
-                );
-            }
-        }
-        Ok(declarations)
     }
 
     /// The batch whose valid and unused licence names the sale of a READY case under another VIN.
@@ -265,24 +247,16 @@ impl Trade {
         let tenant = &caller.tenant;
         let ids: Vec<Uuid> = listed.iter().map(|case| case.id).collect();
         let mut cars = self.read_cars_as(caller, &ids).await?;
-        for car in cars.values_mut() {
-            redact_case(caller, &mut car.case);
-        }
 
-        // Inspections and compliance statuses are needed only for cases that can still be submitted, and certificates only for
-        // certified ones. Findings come with the inspections.
+        // Inspections are needed only before the licence, and certificates only after it. Findings come with the inspections.
         let mut vins = Vec::new();
         let mut vins_to_look_up = Vec::new();
         let mut certified = Vec::new();
-        let mut exporters = Vec::new();
         let mut expired = Vec::new();
         for Car { case, .. } in cars.values() {
             vins.push(case.vin);
-            if case.can_be_submitted() || options.with_tasks {
+            if case.can_be_submitted() || case.state == State::Ready || options.with_tasks {
                 vins_to_look_up.push(case.vin);
-            }
-            if case.can_be_submitted() {
-                exporters.push(case.exporter.code.as_str());
             }
             if case.certified_at.is_some() {
                 certified.push(case.clone());
@@ -291,28 +265,26 @@ impl Trade {
                 expired.push(case.id);
             }
         }
-        exporters.sort_unstable();
-        exporters.dedup();
 
-        let compliance_statuses = self
-            .case_store
-            .find_compliance_statuses(tenant, &exporters)
-            .await?;
         let mut certificates = self.read_latest_certificates(&certified).await?;
         let succeeded = self
             .case_store
             .find_succeeded_cases(tenant, &expired)
             .await?;
-        let mut judgements = self
-            .case_store
-            .find_current_judgements(tenant, &ids)
+        let mut used_licences = self
+            .certificates
+            .find_used_licences(tenant, &Vec::from_iter(&certified))
             .await?;
-        let mut used_licences = self.find_used_licences(tenant, &certified).await?;
 
         let (vehicles, inspections) = futures::join!(
             self.read_vehicles(tenant, &vins),
             self.read_inspection_histories(tenant, &vins_to_look_up)
         );
+        let outage = vehicles
+            .as_ref()
+            .err()
+            .or(inspections.as_ref().err())
+            .cloned();
 
         let mut unreachable = Vec::new();
         let vehicles = default_on_outage(vehicles, "registry", &mut unreachable);
@@ -327,31 +299,37 @@ impl Trade {
 
             let mut current = car.case.clone();
             if current.can_be_submitted() {
-                let recorded = compliance_statuses
-                    .get(&current.exporter.code)
-                    .filter(|_| may_see_company(caller, &current));
-                current.compliance = recorded.map(|recorded| recorded.status.clone());
                 current.submitted_on = Some(today);
                 car.trade.fill_case(&mut current);
-                current.admitted_bars = car.trade.list_admitted_bars(&current);
             }
 
             let vehicle = vehicles.get(&current.vin).cloned();
             let history = inspections.get(&current.vin).cloned().unwrap_or_default();
-            let gathered = GatheredEvidence::from_records(vehicle, history);
             records.push(CarRecords {
-                gathered: evidence_for_exporter(gathered, &current.exporter.code),
-                judgement: judgements.remove(id).filter(|judgement| {
-                    judgement.round == current.round && !current.can_be_submitted()
-                }),
+                gathered: GatheredEvidence::from_records(vehicle, history),
                 car,
                 current,
                 stage: *stage,
                 certificate: certificates.remove(id),
                 has_successor: succeeded.contains(id),
                 licence_used_for: used_licences.remove(id).unwrap_or_default(),
+                judgement: None,
+                standing: Standing::Holds,
+                obstacles: Vec::new(),
                 unreachable: unreachable.clone(),
             });
+        }
+
+        // The cars are judged by all that is known. Only then is left out what the caller may not see.
+        Box::pin(self.add_standings(caller, &mut records, outage, options)).await?;
+        for car in &mut records {
+            redact_case(caller, &mut car.car.case);
+            redact_case(caller, &mut car.current);
+            let gathered = std::mem::take(&mut car.gathered);
+            car.gathered = evidence_for_exporter(gathered, &car.current.exporter.code);
+            if car.gathered.vehicle.is_none() {
+                car.obstacles.clear();
+            }
         }
 
         // The clerk learns of a blank file or an unsealed print before the case is submitted.
@@ -364,11 +342,16 @@ impl Trade {
             .note_provenance(tenant, &mut in_preparation)
             .await?;
 
-        for car in records
-            .iter_mut()
-            .filter(|car| car.current.can_be_submitted() && car.unreachable.is_empty())
-        {
-            car.current.add_paper_report(&mut car.gathered);
+        for car in records.iter_mut().filter(|car| car.unreachable.is_empty()) {
+            let rests_on_paper = car
+                .current
+                .decision
+                .as_ref()
+                .is_some_and(Decision::rests_on_paper_report);
+            if car.current.can_be_submitted() || car.current.state == State::Ready && rests_on_paper
+            {
+                car.current.add_paper_report(&mut car.gathered);
+            }
         }
         Ok(records)
     }
@@ -426,6 +409,8 @@ impl Trade {
             has_successor,
             licence_used_for,
             judgement,
+            standing,
+            obstacles,
             ..
         } = records;
         let batch_to_amend = self.find_batch_to_amend(&caller.tenant, &case).await?;
@@ -444,6 +429,9 @@ impl Trade {
             .unwrap_or_default();
         let tasks = tasks::list_tasks(TaskListInput {
             judgement: judgement.as_ref(),
+            standing: &standing,
+            obstacles: &obstacles,
+            inspection: gathered.inspection.as_ref(),
             caveats: &caveats,
             filed_documents: &filed_documents,
             awaits_amendment: batch_to_amend.is_some(),

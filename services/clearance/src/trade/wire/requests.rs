@@ -397,6 +397,7 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
         options: ViewOptions {
             with_tasks: message.with_tasks,
             with_charges: message.with_charges,
+            is_fresh: false,
         },
         page: decode_page(message.page_token, message.page_size),
     })

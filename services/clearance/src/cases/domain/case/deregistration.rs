@@ -4,10 +4,18 @@ use time::{Date, OffsetDateTime};
 use tongguan_vocabulary::day_in_china;
 
 use super::Case;
+use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::exit::{deregistration_deadline, next_reminder_time};
 use crate::cases::domain::state_chart::{Event, IllegalTransition};
 
 impl Case {
+    /// The day on which the registry says that the vehicle was deregistered, if the certificate was used. That belongs to the
+    /// export, so such a car is not judged again.
+    pub fn find_deregistration_after_use(&self, gathered: &GatheredEvidence) -> Option<Date> {
+        let day = gathered.vehicle.as_ref()?.deregistered?;
+        self.is_certificate_used.then(|| day.last())
+    }
+
     /// Records that customs used the certificate. The deregistration deadline starts now, even if the exit is never recorded.
     pub fn record_certificate_use(
         &mut self,

@@ -6,6 +6,7 @@ use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
 
 use super::{Case, Trip};
+use crate::cases::domain::calendar::end_of_day_in_china;
 use crate::cases::domain::document::{Document, DocumentKind};
 use crate::cases::domain::exit::VehicleExit;
 use crate::cases::domain::state_chart::{STATES_OF_LATE_EXIT, State};
@@ -61,6 +62,12 @@ impl Case {
             .into_iter()
             .filter_map(|(day, limit)| Some((day?, limit)))
             .min_by_key(|(day, _)| *day)
+    }
+
+    /// The instant at which a certificate for this case would expire. `None` without a licence.
+    pub fn certificate_expiry(&self) -> Option<OffsetDateTime> {
+        let (last_day, _) = self.certificate_expiry_day_and_limit()?;
+        Some(end_of_day_in_china(last_day))
     }
 
     /// Last day of the inspection report, if it limits the certificate. A report that had expired before the licence application

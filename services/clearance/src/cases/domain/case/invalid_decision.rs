@@ -5,6 +5,7 @@ use time::Date;
 use super::Case;
 use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::ground::{Ground, parse_missed_last_day};
+use crate::cases::domain::{Event, IllegalTransition};
 
 impl Case {
     /// Records why the decision no longer holds.
@@ -13,6 +14,29 @@ impl Case {
         self.grounds.clone_from(&change.grounds);
         self.barred = change.bans_export;
         self.late_blockers.clone_from(&change.blockers);
+    }
+
+    /// True if the case has recorded this very change.
+    pub fn has_recorded(&self, change: &ChangeAfterDecision) -> bool {
+        self.suspended_because.as_ref() == Some(&change.reason) && self.barred == change.bans_export
+    }
+
+    /// Takes the permission from a case without a certificate, which must then be submitted again.
+    pub fn reopen(&mut self, change: &ChangeAfterDecision) -> Result<(), IllegalTransition> {
+        self.apply_event(Event::EvidenceChanged)?;
+        self.record_change_after_decision(change);
+        Ok(())
+    }
+
+    /// Reopens a READY case that cannot be applied for because of this obstacle, so that it can be submitted.
+    pub fn reopen_for_submission(
+        &mut self,
+        obstacle: Option<&ChangeAfterDecision>,
+    ) -> Result<(), IllegalTransition> {
+        match obstacle {
+            Some(change) if self.awaits_application() => self.reopen(change),
+            _ => Ok(()),
+        }
     }
 
     /// Makes a decided case need a new submission. An earlier ground for that stays.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use time::{Date, Duration};
 use tongguan_language::Language;
 use tongguan_language::findings::name_finding;
 use tongguan_vocabulary::evidence::{
@@ -11,7 +12,7 @@ use tongguan_vocabulary::evidence::{
 
 use super::Explanation;
 use super::field::{CaseValues, INSPECTED};
-use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
+use crate::cases::domain::evidence::{CarFinding, GatheredEvidence, InspectionEvidence};
 
 /// Days for which a report without a last day counts. This is our own limit: no source says how long a report is valid.
 const MAX_REPORT_AGE_DAYS: i64 = 180;
@@ -52,22 +53,27 @@ pub(super) fn find_inspected_damage(values: &CaseValues<'_>) -> Option<Explanati
     })
 }
 
+/// The last day on which a report without a credible last day of its own counts for an application.
+pub fn find_age_limit_of_report(inspection: &InspectionEvidence) -> Option<Date> {
+    let tested_on = inspection.date?.last();
+    let has_credible_end = inspection.valid_until.is_some_and(|last_day| {
+        (last_day.first() - tested_on).whole_days() <= MAX_STATED_VALIDITY_DAYS
+    });
+    (!has_credible_end).then(|| tested_on.saturating_add(Duration::days(MAX_REPORT_AGE_DAYS)))
+}
+
 /// Reports that a report without a credible last day is too old on the day of the application.
 pub(super) fn find_old_report(values: &CaseValues<'_>) -> Option<Explanation> {
     let case = values.case?;
     let inspection = values.gathered?.inspection.as_ref()?;
     let tested_on = inspection.date?;
-    if inspection.valid_until.is_some_and(|last_day| {
-        (last_day.first() - tested_on.last()).whole_days() <= MAX_STATED_VALIDITY_DAYS
-    }) {
-        return None;
-    }
+    let age_limit = find_age_limit_of_report(inspection)?;
 
     // A planned day that has passed does not make the report younger.
     let applied_on = case.application_date().max(case.submitted_on)?;
     let days = (applied_on - tested_on.last()).whole_days();
 
-    (days > MAX_REPORT_AGE_DAYS).then(|| {
+    (applied_on > age_limit).then(|| {
         let en = format!(
             "the inspection report of {tested_on} names no last day within a year, and is {days} days old at the application; \
              {MAX_REPORT_AGE_DAYS} days are Tongguan's own limit, not a legal one"

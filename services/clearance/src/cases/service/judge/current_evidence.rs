@@ -5,57 +5,72 @@ use std::collections::{BTreeMap, BTreeSet};
 use tongguan_certificate::Digest;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{PartialDate, Tenant, Vin};
-use uuid::Uuid;
 
 use super::Judge;
 use super::evidence_set::to_json;
 use super::judging::Purpose;
-use crate::cases::domain::authorities::find_ban_overridden_without_authority;
-use crate::cases::domain::blocker::{BlockerKind, ExportBlocker};
-use crate::cases::domain::car_history::Reopening;
-use crate::cases::domain::compliance::ComplianceStatus;
-use crate::cases::domain::current_judgement::{CurrentJudgement, PlannedTrip};
+use crate::cases::domain::blocker::BlockerKind;
 use crate::cases::domain::decision::{ChangeAfterDecision, RulePackReference};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::journal::StepKind;
+use crate::cases::domain::own_records::OwnRecords;
 use crate::cases::domain::verdict::EvidenceOrigin;
-use crate::cases::domain::{Case, DeclaredFacts, blocker, checks, findings, stop_order};
+use crate::cases::domain::{Case, blocker, checks, findings};
 use crate::error::Error;
-use crate::peers::ActiveRulePack;
+use crate::peers::{ActiveRulePack, default_on_outage};
 
 /// Digests of the rule packs in force, by market. Markets with a version confirmed for later are left out, because each car's
 /// arrival decides which version applies.
 pub(crate) type PackDigests = BTreeMap<String, String>;
 
+/// The evidence about a car, as far as the registry and the inspection service answered.
+#[derive(Clone)]
+pub(crate) struct AvailableEvidence {
+    pub(crate) gathered: GatheredEvidence,
+    /// The services that did not answer.
+    pub(crate) unreachable: Vec<&'static str>,
+    /// The failure of the first of them.
+    pub(crate) outage: Option<PeerError>,
+}
+
 /// The current evidence of a case. Maintenance records are not read again.
 #[derive(Clone)]
 pub(crate) struct CurrentEvidence {
     pub(super) gathered: GatheredEvidence,
-    pub(super) compliance: Option<ComplianceStatus>,
-    pub(super) admitted_bars: DeclaredFacts,
-    /// The trip that the contract plans today, if the licensed case was decided for another.
-    pub(super) planned_trip: Option<PlannedTrip>,
-    /// The buyer's kind and purpose in today's contract, if the licensed case was decided for others.
-    pub(super) changed_buyer_facts: DeclaredFacts,
-    pub(super) stored_judgement: Option<CurrentJudgement>,
-    /// Stop orders, and the bans and alarms of the registry.
-    blockers: Vec<ExportBlocker>,
-    /// A ban that officers had no right to lift.
-    overridden_ban: Option<ChangeAfterDecision>,
+    pub(super) records: OwnRecords,
+    pub(super) outage: Option<PeerError>,
 }
 
 impl CurrentEvidence {
+    pub(crate) fn new(records: OwnRecords, available: AvailableEvidence) -> Self {
+        Self {
+            gathered: available.gathered,
+            records,
+            outage: available.outage,
+        }
+    }
+
+    pub(crate) fn gathered(&self) -> &GatheredEvidence {
+        &self.gathered
+    }
+
     /// The blockers that no officer has waived, or else a ban that officers had no right to lift.
     pub(super) fn find_blocker(&self, case: &Case) -> Option<ChangeAfterDecision> {
-        let mut blockers = self.blockers.clone();
+        let mut blockers = self.records.blockers.clone();
+        blockers.extend(blocker::find_registry_blockers(
+            self.gathered.vehicle.as_ref(),
+        ));
+        // The export under this case does not stand against it.
+        blockers
+            .retain(|blocker| !case.is_certificate_used || blocker.kind != BlockerKind::Exported);
         blockers.extend(findings::to_blockers(&self.gathered.findings));
 
         let change = blocker::change_caused_by_blockers(case, blockers);
-        change.or_else(|| self.overridden_ban.clone())
+        change.or_else(|| self.records.overridden_ban.clone())
     }
 
-    /// True if the vehicle, inspection, compliance status, trip, application date, checks and rule packs are still those with which
-    /// the case was decided. Evaluating the rules again would then give the same decision.
+    /// True if the vehicle, the inspection, our own records, the checks and the rule packs are still those with which the case
+    /// was decided. Evaluating the rules again would then give the same decision.
     pub(super) fn matches_decision(&self, case: &Case, in_force: &PackDigests) -> bool {
         let Some(decision) = &case.decision else {
             return false;
@@ -90,12 +105,7 @@ impl CurrentEvidence {
         has_same_report_end
             && has_same_checks
             && has_same_packs
-            && !case.has_unjudged_trip
-            && self.planned_trip.is_none()
-            && self.changed_buyer_facts.is_empty()
-            && case.compliance == self.compliance
-            && case.admitted_bars == self.admitted_bars
-            && decision.is_for_application_date(case.application_date())
+            && self.records.matches(case, case.application_date())
             && matches_journal(StepKind::Registry, to_json(&self.gathered.vehicle))
             && matches_journal(
                 StepKind::Inspection,
@@ -121,117 +131,93 @@ impl CurrentEvidence {
 }
 
 impl Judge {
-    /// Reads the current evidence of one tenant's cases, in order, and the rule packs in force.
+    /// Reads the vehicles and the inspections of some cars, in order. If a service is down, its part is left out.
+    pub(crate) async fn read_available_evidence(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Vec<AvailableEvidence> {
+        if vins.is_empty() {
+            return Vec::new();
+        }
+        let (vehicles, histories) = futures::join!(
+            self.peers.get_vehicles(tenant, vins),
+            self.peers.find_inspections(tenant, vins)
+        );
+        let outage = vehicles
+            .as_ref()
+            .err()
+            .or(histories.as_ref().err())
+            .cloned();
+
+        let mut unreachable = Vec::new();
+        let mut vehicles = default_on_outage(vehicles, "registry", &mut unreachable).into_iter();
+        let mut histories =
+            default_on_outage(histories, "inspection", &mut unreachable).into_iter();
+        vins.iter()
+            .map(|_| AvailableEvidence {
+                gathered: GatheredEvidence::from_records(
+                    vehicles.next().flatten(),
+                    histories.next().unwrap_or_default(),
+                ),
+                unreachable: unreachable.clone(),
+                outage: outage.clone(),
+            })
+            .collect()
+    }
+
+    /// Like [`Judge::read_available_evidence`], for one car.
+    pub(crate) async fn read_available_evidence_of(
+        &self,
+        tenant: &Tenant,
+        vin: Vin,
+    ) -> AvailableEvidence {
+        let mut evidence = self.read_available_evidence(tenant, &[vin]).await;
+        evidence.swap_remove(0)
+    }
+
+    /// Reads the evidence of one tenant's cases, in order, as far as the services answer.
+    pub(super) async fn read_evidence_of_cases(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<Vec<CurrentEvidence>, Error> {
+        let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
+        let available = self.read_available_evidence(tenant, &vins).await;
+        let records = self.read_own_records(tenant, cases).await?;
+
+        Ok(records
+            .into_iter()
+            .zip(available)
+            .map(|(records, available)| CurrentEvidence::new(records, available))
+            .collect())
+    }
+
+    /// Reads the whole evidence of one tenant's cases, in order, and the rule packs in force. Fails if a service is down.
     pub(crate) async fn read_current_evidence(
         &self,
         tenant: &Tenant,
         cases: &[&Case],
         purpose: Purpose,
     ) -> Result<(Vec<CurrentEvidence>, PackDigests), Error> {
-        let mut current = self.read_vehicles_and_blockers(tenant, cases).await?;
-        let in_force = self
-            .add_inspections_and_read_packs(tenant, cases, &mut current, purpose)
-            .await?;
+        let current = self.read_evidence_of_cases(tenant, cases).await?;
+        let in_force = self.read_packs_in_force(tenant, &current, purpose).await?;
         Ok((current, in_force))
     }
 
-    /// Reads what the registry and this service know about the cars. That can ban a car, but not approve it.
-    pub(super) async fn read_vehicles_and_blockers(
+    /// Reads the rule packs by which this evidence is judged. Fails at once if a part of it is missing.
+    pub(super) async fn read_packs_in_force(
         &self,
         tenant: &Tenant,
-        cases: &[&Case],
-    ) -> Result<Vec<CurrentEvidence>, Error> {
-        let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
-        let vehicles = self.peers.get_vehicles(tenant, &vins).await?;
-        let compliance_statuses = self.store.find_compliance_of_cases(tenant, cases).await?;
-        let stop_orders = self.current_stop_orders(tenant, cases).await?;
-        let reopenings = self.read_reopenings(tenant, cases).await?;
-        let authorities = self.callers.authorities();
-        let terms = self.sales.find_terms(tenant, cases).await?;
-
-        let ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
-        let mut judgements = self.store.find_current_judgements(tenant, &ids).await?;
-
-        let mut current = Vec::with_capacity(cases.len());
-        for (((case, vehicle), compliance), terms) in cases
-            .iter()
-            .zip(vehicles)
-            .zip(compliance_statuses)
-            .zip(terms)
-        {
-            let mut blockers = stop_order::find_stop_order_and_registry_blockers(
-                &stop_orders,
-                tenant,
-                case,
-                vehicle.as_ref(),
-            );
-            // One reopening can stand under several VINs of the car.
-            let reopened: BTreeMap<Uuid, ExportBlocker> = reopenings
-                .iter()
-                .filter_map(|reopening| Some((reopening.id, reopening.to_blocker(case)?)))
-                .collect();
-            blockers.extend(reopened.into_values());
-            // The export under this case does not stand against it.
-            blockers.retain(|blocker| {
-                !case.is_certificate_used || blocker.kind != BlockerKind::Exported
-            });
-
-            let mut contract = terms.contract;
-            contract
-                .buyer_facts
-                .retain(|fact, value| case.declared.get(fact) != Some(value));
-
-            current.push(CurrentEvidence {
-                blockers,
-                overridden_ban: find_ban_overridden_without_authority(case, tenant, &authorities),
-                gathered: GatheredEvidence {
-                    vehicle,
-                    ..GatheredEvidence::default()
-                },
-                compliance,
-                admitted_bars: terms.admitted_bars,
-                planned_trip: contract.trip.filter(|trip| trip.differs_from(case)),
-                changed_buyer_facts: contract.buyer_facts,
-                stored_judgement: judgements.remove(&case.id),
-            });
-        }
-        Ok(current)
-    }
-
-    /// Reads the settlements that were taken back. Only a case that relied on one needs them.
-    async fn read_reopenings(
-        &self,
-        tenant: &Tenant,
-        cases: &[&Case],
-    ) -> Result<Vec<Reopening>, Error> {
-        let vins: Vec<Vin> = cases
-            .iter()
-            .filter(|case| {
-                !case.earlier_evidence.settled.is_empty() || !case.waived_blockers.is_empty()
-            })
-            .flat_map(|case| case.list_vins_of_settlements())
-            .collect();
-        Ok(self.store.list_reopenings(tenant, &vins).await?)
-    }
-
-    /// Completes the evidence with the inspections, and returns the rule packs in force.
-    pub(super) async fn add_inspections_and_read_packs(
-        &self,
-        tenant: &Tenant,
-        cases: &[&Case],
-        current: &mut [CurrentEvidence],
+        current: &[CurrentEvidence],
         purpose: Purpose,
     ) -> Result<PackDigests, PeerError> {
-        let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
-        let inspections = self.peers.find_inspections(tenant, &vins).await?;
-        for (evidence, history) in current.iter_mut().zip(inspections) {
-            evidence.gathered.set_inspection_history(history);
+        if let Some(outage) = current.iter().find_map(|evidence| evidence.outage.clone()) {
+            return Err(outage);
         }
-
         let bypass_cache = purpose != Purpose::Review;
-        Ok(digests_of_stable_packs(
-            self.peers.list_packs(tenant, bypass_cache).await?,
-        ))
+        let packs = self.peers.list_packs(tenant, bypass_cache).await?;
+        Ok(digests_of_stable_packs(packs))
     }
 }
 

@@ -1,7 +1,10 @@
 //! Collects the input of [`judge_car`], and asks the rules only if they can change its result.
 
+use std::borrow::Cow;
+
 use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _};
 use time::Date;
+use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{CN_EXPORT, Tenant};
 
 use super::Judge;
@@ -9,6 +12,7 @@ use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::{EvidenceSet, StepOutput};
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::STRANGERS_CLAIM;
+use crate::cases::domain::current_judgement::CurrentJudgement;
 use crate::cases::domain::decision::Decision;
 use crate::cases::domain::evidence::{FactMap, RulesEvaluation};
 use crate::cases::domain::journal::{StepKind, StepOutcome};
@@ -40,15 +44,49 @@ pub(super) struct JudgingContext<'a> {
 }
 
 /// A judgement with the evidence behind it.
-pub(super) struct JudgedCase {
-    pub(super) judgement: Judgement,
+pub(crate) struct JudgedCase {
+    pub(crate) judgement: Judgement,
     /// `None` if the rules were not asked.
     pub(super) evidence: Option<Box<EvidenceSet>>,
+    /// The last day and the conditions of the car, if they are not those of its decision.
+    pub(crate) current: Option<CurrentJudgement>,
+    /// False if the database has other ones.
+    pub(crate) is_current_stored: bool,
+    /// The inspection whose body must still confirm values; empty if there is none.
+    pub(crate) inspection_to_confirm: String,
+}
+
+impl JudgedCase {
+    fn new(
+        case: &Case,
+        judged_by: &CurrentEvidence,
+        judgement: Judgement,
+        evidence: Option<Box<EvidenceSet>>,
+    ) -> Self {
+        let stored = judged_by.records.stored_judgement.as_ref();
+
+        // A ban that was found without the rules says nothing about them.
+        let knows_rules = evidence.is_some() || judgement.find_ban().is_none();
+        let is_followed = case.state.is_cleared_for_export() && !case.is_certificate_used;
+        let current = if knows_rules && is_followed {
+            judgement.news()
+        } else {
+            stored
+        };
+
+        Self {
+            is_current_stored: current == stored,
+            current: current.cloned(),
+            inspection_to_confirm: judged_by.inspection_to_confirm(case).unwrap_or_default(),
+            judgement,
+            evidence,
+        }
+    }
 }
 
 impl CurrentEvidence {
     /// Judges by the evidence alone. The result is complete only if it bans the car, or if the evidence matches the decision.
-    pub(super) fn judge_without_rules(&self, tenant: &Tenant, case: &Case, day: Date) -> Judgement {
+    fn judge_without_rules(&self, tenant: &Tenant, case: &Case, day: Date) -> Judgement {
         judge_car(&JudgementInput {
             tenant,
             case,
@@ -58,42 +96,94 @@ impl CurrentEvidence {
             day,
         })
     }
+
+    /// The shortcut for most cases: judges one whose evidence and rule packs are still those of its decision, and against which
+    /// nothing stands. It needs only the summary of the decision, and asks no service.
+    pub(crate) fn judge_if_unchanged(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        in_force: &PackDigests,
+        day: Date,
+    ) -> Option<JudgedCase> {
+        if !self.matches_decision(case, in_force) {
+            return None;
+        }
+        let judgement = self.judge_without_rules(tenant, case, day);
+        judgement.approve(case).ok()?;
+        Some(JudgedCase::new(case, self, judgement, None))
+    }
 }
 
 impl Judge {
-    /// Judges the car of a complete case for a caller who acts on the result. Fails if a service is down, unless the evidence
-    /// that could be read bans the car.
+    /// Like [`Judge::judge_afresh`], for one case whose evidence is not read yet.
     pub(crate) async fn judge_for_action(
         &self,
         tenant: &Tenant,
         case: &Case,
         day: Date,
     ) -> Result<Judgement, Error> {
-        let purpose = Purpose::Action;
-        let mut current = self.read_vehicles_and_blockers(tenant, &[case]).await?;
-        let packs = self
-            .add_inspections_and_read_packs(tenant, &[case], &mut current, purpose)
-            .await;
-        let evidence = current.pop().ok_or(Error::CaseNotFound { id: case.id })?;
-
-        let in_force = match packs {
-            Ok(in_force) => in_force,
-            Err(outage) => {
-                let judgement = evidence.judge_without_rules(tenant, case, day);
-                return judgement.into_bans().ok_or_else(|| outage.into());
-            }
-        };
-        let context = JudgingContext {
-            tenant,
-            in_force: &in_force,
-            purpose,
-            day,
-        };
-        Ok(self
-            .judge_case(context, case, evidence)
-            .boxed()
+        let current = self.read_evidence_of_cases(tenant, &[case]).await?;
+        let judged = self
+            .judge_afresh(tenant, &[case], current, day)
             .await?
+            .pop();
+        Ok(judged
+            .ok_or(Error::CaseNotFound { id: case.id })??
             .judgement)
+    }
+
+    /// Judges the cars of complete cases for a guard or a page, in order, and stores nothing. If a service is down, a car gets
+    /// that outage, unless the evidence that could be read bans it.
+    ///
+    /// A car that awaits its application is judged for the one that it would get now.
+    pub(crate) async fn judge_afresh(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+        current: Vec<CurrentEvidence>,
+        day: Date,
+    ) -> Result<Vec<Result<JudgedCase, PeerError>>, Error> {
+        if cases.is_empty() {
+            return Ok(Vec::new());
+        }
+        let purpose = Purpose::Action;
+        let packs = &self.read_packs_in_force(tenant, &current, purpose).await;
+
+        let mut judgements = Vec::with_capacity(cases.len());
+        for (case, evidence) in cases.iter().zip(current) {
+            let judging = async move {
+                let mut case = Cow::Borrowed(*case);
+                if case.awaits_application() {
+                    case.to_mut().applied_on = case.application_date().max(Some(day));
+                }
+
+                let outage = match packs {
+                    Ok(in_force) => {
+                        let context = JudgingContext {
+                            tenant,
+                            in_force,
+                            purpose,
+                            day,
+                        };
+                        match self.judge_case(context, &case, &evidence).await {
+                            Err(Error::Peer(outage)) => outage,
+                            judged => return judged.map(Ok),
+                        }
+                    }
+                    Err(outage) => outage.clone(),
+                };
+                let bans = evidence.judge_without_rules(tenant, &case, day).into_bans();
+                Ok(bans
+                    .map(|bans| JudgedCase::new(&case, &evidence, bans, None))
+                    .ok_or(outage))
+            };
+            judgements.push(judging.boxed());
+        }
+        futures::stream::iter(judgements)
+            .buffered(MAX_CONCURRENT)
+            .try_collect()
+            .await
     }
 
     /// Describes the evidence that stands against a car which is said to have left on `exit_day`. The rules are not asked, because their
@@ -132,7 +222,7 @@ impl Judge {
         day: Date,
     ) -> Result<Vec<Judgement>, Error> {
         let purpose = Purpose::Declaration;
-        let (current, in_force) = self.read_current_evidence(tenant, cases, purpose).await?;
+        let (mut current, in_force) = self.read_current_evidence(tenant, cases, purpose).await?;
         let context = JudgingContext {
             tenant,
             in_force: &in_force,
@@ -141,7 +231,7 @@ impl Judge {
         };
 
         let mut judgements = Vec::with_capacity(cases.len());
-        for (case, mut evidence) in cases.iter().zip(current) {
+        for (case, evidence) in cases.iter().zip(&mut current) {
             // The deregistration that follows an export does not stand against it.
             if case.is_certificate_used
                 && let Some(vehicle) = &mut evidence.gathered.vehicle
@@ -157,39 +247,26 @@ impl Judge {
             .await
     }
 
-    /// Judges the car of a complete case by its current evidence. Stores the last day and the conditions of a permitted car that
-    /// has not left, if they have changed.
+    /// Judges the car of a complete case by its current evidence.
     pub(super) async fn judge_case(
         &self,
         context: JudgingContext<'_>,
         case: &Case,
-        mut current: CurrentEvidence,
+        current: &CurrentEvidence,
     ) -> Result<JudgedCase, Error> {
-        let stored = current.stored_judgement.take();
-        let judged = self.judge_current_evidence(context, case, current).await?;
-
-        let is_followed = case.state.is_cleared_for_export() && !case.is_certificate_used;
-        // A ban by the evidence alone says nothing about the rules.
-        let knows_rules = judged.evidence.is_some() || judged.judgement.find_legal_ban().is_none();
-        let news = judged.judgement.news();
-        if is_followed
-            && knows_rules
-            && context.purpose != Purpose::Declaration
-            && news != stored.as_ref()
-        {
-            self.store
-                .save_current_judgement(context.tenant, case.id, news)
-                .await?;
-        }
-        Ok(judged)
+        let (judgement, evidence) = self
+            .judge_current_evidence(context, case, current.clone())
+            .await?;
+        Ok(JudgedCase::new(case, current, judgement, evidence))
     }
 
+    /// Returns the judgement, with its evidence if the rules were asked.
     async fn judge_current_evidence(
         &self,
         context: JudgingContext<'_>,
         case: &Case,
         mut current: CurrentEvidence,
-    ) -> Result<JudgedCase, Error> {
+    ) -> Result<(Judgement, Option<Box<EvidenceSet>>), Error> {
         // A certificate stays valid while the body is asked to confirm values, so the report counts as it was at the decision.
         if current.inspection_to_confirm(case).is_some()
             && let Some(StepOutput::Inspection(decided_on)) = self
@@ -208,37 +285,23 @@ impl Judge {
             if judgement.find_legal_ban().is_some()
                 || !is_unjudged && current.matches_decision(case, context.in_force)
             {
-                return Ok(JudgedCase {
-                    judgement,
-                    evidence: None,
-                });
+                return Ok((judgement, None));
             }
         }
 
-        if case.compliance != current.compliance
-            || case.admitted_bars != current.admitted_bars
-            || !current.changed_buyer_facts.is_empty()
-        {
-            let mut with_new_status = Case {
-                compliance: current.compliance.clone(),
-                admitted_bars: current.admitted_bars.clone(),
-                ..case.clone()
-            };
-            with_new_status
-                .declared
-                .extend(current.changed_buyer_facts.clone());
-            let judged = self
-                .judge_with_rules(context, &with_new_status, current.clone())
-                .await?;
+        let mut with_records = case.clone();
+        current.records.copy_into(&mut with_records);
+        let (mut judgement, mut evidence) = self
+            .judge_with_rules(context, &with_records, current.clone())
+            .await?;
 
-            // Once the licence is granted, a new standing of the exporter or a new buyer objects only if it bans the export.
-            let only_asks = judged.judgement.find_legal_ban().is_none()
-                && !judged.judgement.open_objections(case).is_empty();
-            if case.licence.is_none() || !only_asks {
-                return Ok(judged);
-            }
+        // Once the licence is granted, a new standing of the exporter or a new buyer objects only if it bans the export.
+        let only_asks =
+            judgement.find_legal_ban().is_none() && !judgement.open_objections(case).is_empty();
+        if only_asks && case.licence.is_some() && current.records.has_other_parties(case) {
+            (judgement, evidence) = self.judge_with_rules(context, case, current).await?;
         }
-        self.judge_with_rules(context, case, current).await
+        Ok((judgement, Some(evidence)))
     }
 
     async fn judge_with_rules(
@@ -246,7 +309,7 @@ impl Judge {
         context: JudgingContext<'_>,
         case: &Case,
         current: CurrentEvidence,
-    ) -> Result<JudgedCase, Error> {
+    ) -> Result<(Judgement, Box<EvidenceSet>), Error> {
         let tenant = context.tenant;
         let blocker = current.find_blocker(case);
         let mut gathered = current.gathered;
@@ -305,7 +368,7 @@ impl Judge {
                 facts: &evidence.facts,
                 evaluation: &evaluation,
                 changed_values: &changed_values,
-                planned_trip: current.planned_trip,
+                planned_trip: current.records.planned_trip,
             }),
             day: context.day,
         });
@@ -315,10 +378,7 @@ impl Judge {
             .await?;
 
         evidence.corrections = changed_values.corrections;
-        Ok(JudgedCase {
-            judgement,
-            evidence: Some(evidence),
-        })
+        Ok((judgement, evidence))
     }
 
     async fn evaluate_rules(

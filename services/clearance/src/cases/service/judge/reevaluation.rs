@@ -1,75 +1,36 @@
-//! Judges decided cases again, and says what follows for their decisions. It changes no case: the caller acts on the result.
+//! Judges decided cases again for the worker, and asks it to do so.
 
 use futures::{FutureExt as _, StreamExt as _};
 use time::Date;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{Tenant, Vin};
+use uuid::Uuid;
 
 use super::Judge;
 use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::EvidenceSet;
-use super::judging::{JudgingContext, MAX_CONCURRENT, Purpose};
-use crate::cases::domain::decision::{ChangeAfterDecision, ENGINE};
-use crate::cases::domain::judgement::Approval;
-use crate::cases::domain::{Case, State};
+use super::judging::{JudgedCase, JudgingContext, MAX_CONCURRENT, Purpose};
+use crate::cases::domain::Case;
+use crate::cases::domain::decision::ENGINE;
 use crate::error::Error;
 
-/// The result of comparing a decided case with its current evidence.
-pub(crate) enum Reevaluation {
-    /// The decision holds.
-    Approved(ApprovedCase),
-    /// The decision is no longer valid, for this reason.
-    Invalid(ChangeAfterDecision),
-    /// The certificate was used, and the registry says that the vehicle was deregistered on this day.
-    Deregistered(Date),
-    /// The car has left, so no change but its deregistration affects the case.
-    Exited,
-}
-
-/// A case against whose car nothing stands.
-pub(crate) struct ApprovedCase {
-    pub(crate) approval: Approval,
-    /// The evidence for an updated decision, if packs, trip, application date, compliance status or vehicle data changed.
-    pub(crate) update: Option<Box<EvidenceSet>>,
-    /// The inspection whose body must still confirm values; empty if there is none.
-    pub(crate) inspection_to_confirm: String,
-}
-
-impl CurrentEvidence {
-    /// The shortcut for most cases: approves one whose evidence and rule packs are still those of its decision. It needs only the
-    /// summary of the decision, and asks no service.
-    pub(crate) fn approve_if_unchanged(
-        &self,
-        tenant: &Tenant,
-        case: &Case,
-        in_force: &PackDigests,
-        day: Date,
-    ) -> Option<ApprovedCase> {
-        // A stored judgement must be deleted once the decision is current again.
-        if !self.matches_decision(case, in_force) || self.stored_judgement.is_some() {
-            return None;
-        }
-
-        Some(ApprovedCase {
-            approval: self
-                .judge_without_rules(tenant, case, day)
-                .approve(case)
-                .ok()?,
-            update: None,
-            inspection_to_confirm: self.inspection_to_confirm(case).unwrap_or_default(),
-        })
+impl JudgedCase {
+    /// Takes the evidence for an updated decision, if packs, trip, application date, compliance status or vehicle data changed.
+    pub(crate) fn take_update(&mut self, case: &Case) -> Option<Box<EvidenceSet>> {
+        self.evidence
+            .take_if(|evidence| is_outdated(case, evidence))
     }
 }
 
 impl Judge {
     /// Judges complete cases of one tenant again. Returns one result per case, in order.
-    pub(crate) async fn compute_reevaluations(
+    pub(crate) async fn judge_for_review(
         &self,
         tenant: &Tenant,
         cases: &[&Case],
-        current: Vec<CurrentEvidence>,
+        current: &[CurrentEvidence],
         in_force: &PackDigests,
         day: Date,
-    ) -> Vec<Result<Reevaluation, Error>> {
+    ) -> Vec<Result<JudgedCase, Error>> {
         let context = JudgingContext {
             tenant,
             in_force,
@@ -79,7 +40,7 @@ impl Judge {
 
         let mut results = Vec::with_capacity(cases.len());
         for (case, evidence) in cases.iter().zip(current) {
-            results.push(self.reevaluate_case(context, case, evidence).boxed());
+            results.push(self.judge_case(context, case, evidence).boxed());
         }
         futures::stream::iter(results)
             .buffered(MAX_CONCURRENT)
@@ -87,35 +48,34 @@ impl Judge {
             .await
     }
 
-    async fn reevaluate_case(
+    /// Stores the last day and the conditions of a car, if they have changed.
+    pub(crate) async fn save_current_judgement(
         &self,
-        context: JudgingContext<'_>,
-        case: &Case,
-        current: CurrentEvidence,
-    ) -> Result<Reevaluation, Error> {
-        let vehicle = current.gathered.vehicle.as_ref();
-        if case.is_certificate_used
-            && let Some(day) = vehicle.and_then(|vehicle| vehicle.deregistered)
-        {
-            return Ok(Reevaluation::Deregistered(day.last()));
+        tenant: &Tenant,
+        case_id: Uuid,
+        judged: &JudgedCase,
+    ) -> Result<(), Error> {
+        if !judged.is_current_stored {
+            let current = judged.current.as_ref();
+            self.store
+                .save_current_judgement(tenant, case_id, current)
+                .await?;
         }
-        if case.state == State::Exited {
-            return Ok(Reevaluation::Exited);
+        Ok(())
+    }
+
+    /// Asks the worker to store the standing of these cars. A failure delays only lists and events.
+    pub(crate) async fn request_reevaluation(&self, tenant: &Tenant, vins: Vec<Vin>) {
+        if vins.is_empty() {
+            return;
         }
 
-        let inspection_to_confirm = current.inspection_to_confirm(case).unwrap_or_default();
-        let judged = self.judge_case(context, case, current).await?;
-
-        Ok(match judged.judgement.approve(case) {
-            Ok(approval) => Reevaluation::Approved(ApprovedCase {
-                approval,
-                update: judged
-                    .evidence
-                    .filter(|evidence| is_outdated(case, evidence)),
-                inspection_to_confirm,
-            }),
-            Err(change) => Reevaluation::Invalid(change),
-        })
+        let (store, tenant) = (self.store.clone(), tenant.clone());
+        let marking = async move { store.mark_cars_for_reevaluation(&tenant, &vins).await };
+        match self.callers.tasks.run_to_completion(marking).await {
+            Ok(()) => self.wake_worker.notify_one(),
+            Err(error) => tracing::warn!(%error, "cars could not be marked to be judged again"),
+        }
     }
 }
 

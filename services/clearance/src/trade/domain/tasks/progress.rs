@@ -7,10 +7,12 @@ use super::{
     last_day_to_ship,
 };
 use crate::cases::domain::case::Case;
+use crate::cases::domain::checks::find_age_limit_of_report;
 use crate::cases::domain::decision::{Reason, ReasonSeverity};
 use crate::cases::domain::reason::BilingualSentence;
 use crate::cases::domain::state_chart::State;
 use crate::certificates::domain::certificate::CertificateState;
+use crate::certificates::domain::standing::Standing;
 
 pub(super) fn list_tasks_after_decision(situation: TaskListInput<'_>) -> [Task; 3] {
     [
@@ -34,12 +36,18 @@ fn licence_task(situation: TaskListInput<'_>) -> Task {
     }
 
     let task = match case.state {
-        State::Ready if situation.awaits_amendment => amendment_task(situation),
+        State::Ready if situation.awaits_amendment && !must_be_submitted_again(situation) => {
+            amendment_task(situation)
+        }
         State::Ready if case.batch.is_none() => {
             return application_task(situation, TaskAction::FormBatch);
         }
         State::Ready if case.applied_on.is_none() => {
             return application_task(situation, TaskAction::ApplyForLicence);
+        }
+        // The worker reopens the case in a moment.
+        State::Ready if must_be_submitted_again(situation) => {
+            Task::waiting(KIND, TaskAction::AwaitCheck, TaskParty::Service)
         }
         State::Ready if situation.reports_own_steps => Task::to_do(KIND, TaskAction::EnterLicence),
         State::Ready => Task::waiting(KIND, TaskAction::EnterLicence, TaskParty::Officer),
@@ -51,6 +59,10 @@ fn licence_task(situation: TaskListInput<'_>) -> Task {
         _ => return change_trip_task(situation).unwrap_or_else(|| Task::not_yet(KIND)),
     };
     task.due_on(last_day_to_ship(situation))
+}
+
+fn must_be_submitted_again(situation: TaskListInput<'_>) -> bool {
+    matches!(situation.standing, Standing::Reopen(_))
 }
 
 /// A step of the application, with the days on which it gives a licence for the departure.
@@ -71,12 +83,29 @@ fn application_task(situation: TaskListInput<'_>, action: TaskAction) -> Task {
     }
 
     let mut task = Task::to_do(KIND, action);
+    if must_be_submitted_again(situation) {
+        task.action = Some(TaskAction::Submit);
+        task.reasons.push(build_reason("SUBMIT-AGAIN", |language| {
+            text!(language, "licence-submit-again").to_owned()
+        }));
+        task.reasons.extend_from_slice(situation.obstacles);
+    }
     if let Some(period) = application_period(situation) {
-        if period.not_before.is_some() {
+        if period.not_before.is_some() && task.action == Some(action) {
             task = Task::waiting(KIND, action, TaskParty::Exporter);
+            task.not_before = period.not_before;
         }
-        task.not_before = period.not_before;
         task.set_due_for_application(period);
+    }
+
+    // After this day the car needs an officer, or a new report.
+    let age_limit = situation.inspection.and_then(find_age_limit_of_report);
+    let first_day = task.not_before.unwrap_or(situation.today);
+    if let Some(day) =
+        age_limit.filter(|day| *day >= first_day && task.due.is_none_or(|due| *day < due))
+    {
+        task.due = Some(day);
+        task.holidays_unknown = false;
     }
     task
 }
@@ -255,6 +284,19 @@ pub(super) fn list_tasks_after_expiry(situation: TaskListInput<'_>) -> Vec<Task>
     tasks
 }
 
+/// The tasks of a car whose case would have expired, but for the clock guard.
+pub(super) fn list_tasks_during_clock_jump(situation: TaskListInput<'_>) -> Vec<Task> {
+    let mut tasks = list_tasks_after_expiry(situation);
+    if let Some(settle_expiry) = tasks.first_mut() {
+        settle_expiry
+            .reasons
+            .push(build_reason("CLOCK-JUMPED", |language| {
+                text!(language, "licence-expiry-held-by-clock").to_owned()
+            }));
+    }
+    tasks
+}
+
 fn deregistration_task(case: &Case) -> Task {
     const KIND: TaskKind = TaskKind::Deregistration;
     if case.deregistered.is_some() {
@@ -289,6 +331,9 @@ mod tests {
             assessment: None,
             certificate: None,
             judgement: None,
+            standing: &Standing::Holds,
+            obstacles: &[],
+            inspection: None,
             caveats: &Caveats::default(),
             filed_documents: &[],
             reports_own_steps: true,

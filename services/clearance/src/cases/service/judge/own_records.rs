@@ -1,0 +1,73 @@
+//! The one reader of what this service's own database knows about the cars of cases.
+
+use std::collections::BTreeMap;
+
+use tongguan_vocabulary::{Tenant, Vin};
+use uuid::Uuid;
+
+use super::Judge;
+use crate::cases::domain::authorities::find_ban_overridden_without_authority;
+use crate::cases::domain::blocker::ExportBlocker;
+use crate::cases::domain::car_history::Reopening;
+use crate::cases::domain::own_records::OwnRecords;
+use crate::cases::domain::{Case, stop_order};
+use crate::error::Error;
+
+impl Judge {
+    /// Reads the records of one tenant's cases, in order. Asks no peer, and makes no query for a
+    /// single car.
+    pub(crate) async fn read_own_records(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<Vec<OwnRecords>, Error> {
+        let ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
+        let compliance_statuses = self.store.find_compliance_of_cases(tenant, cases).await?;
+        let all_terms = self.sales.find_terms(tenant, cases).await?;
+        let stop_orders = self.current_stop_orders(tenant, cases).await?;
+        let reopenings = self.read_reopenings(tenant, cases).await?;
+        let mut judgements = self.store.find_current_judgements(tenant, &ids).await?;
+        let authorities = self.callers.authorities();
+
+        let mut records = Vec::with_capacity(cases.len());
+        for ((case, compliance), terms) in cases.iter().zip(compliance_statuses).zip(all_terms) {
+            // One reopening can stand under several VINs of the car.
+            let reopened: BTreeMap<Uuid, ExportBlocker> = reopenings
+                .iter()
+                .filter_map(|reopening| Some((reopening.id, reopening.to_blocker(case)?)))
+                .collect();
+            let mut blockers = stop_order::blockers_for_case(&stop_orders, tenant, case);
+            blockers.extend(reopened.into_values());
+
+            let mut changed_buyer_facts = terms.contract.buyer_facts;
+            changed_buyer_facts.retain(|fact, value| case.declared.get(fact) != Some(value));
+
+            records.push(OwnRecords {
+                compliance,
+                admitted_bars: terms.admitted_bars,
+                planned_trip: terms.contract.trip.filter(|trip| trip.differs_from(case)),
+                changed_buyer_facts,
+                blockers,
+                overridden_ban: find_ban_overridden_without_authority(case, tenant, &authorities),
+                stored_judgement: judgements.remove(&case.id),
+            });
+        }
+        Ok(records)
+    }
+
+    /// Reads the settlements that were taken back. Only a case that relied on one needs them.
+    async fn read_reopenings(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<Vec<Reopening>, Error> {
+        let vins: Vec<Vin> = cases
+            .iter()
+            .filter(|case| {
+                !case.earlier_evidence.settled.is_empty() || !case.waived_blockers.is_empty()
+            })
+            .flat_map(|case| case.list_vins_of_settlements())
+            .collect();
+        Ok(self.store.list_reopenings(tenant, &vins).await?)
+    }
+}
