@@ -1,9 +1,13 @@
-//! Changes sales in a seeded random order, with slips, hang-ups, outages and simultaneous calls, and keeps a ledger of its own.
+//! Changes sales in a seeded random order, with signatures, slips, hang-ups, outages and days that
+//! pass, and keeps a ledger of its own.
 //!
 //! `TONGGUAN_TEST_SEED` chooses the order, and `TONGGUAN_TEST_ROUNDS` how often each step is taken.
 
+mod calendar;
+mod checks;
 mod clerk;
 mod ledger;
+mod signatures;
 mod slips;
 
 use rand::rngs::StdRng;
@@ -13,11 +17,12 @@ use serde_json::{Value, json};
 use tongguan::Settings;
 use tongguan_testkit::read_number;
 
-use super::office::{CLERK, Office, refusal_of, text, today, vin_of};
+use super::office::{CLERK, Office, refusal_of, text, vin_of};
 use super::outage::FlakyRegistry;
 use super::yard::{eventually, items, yard_car, yard_car_under_other_vin};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
-use ledger::{Ledger, LedgerCar};
+use ledger::{Ledger, LedgerCar, LedgerContract};
+use signatures::PaperStep;
 use slips::Slip;
 
 on_own_installation!(changed_sales_agree_with_a_ledger_and_reach_their_end);
@@ -39,11 +44,27 @@ enum Step {
     Reprice,
     Revise,
     Void,
+    SwapInvoicedCar,
     FollowTasks,
     Slip(Slip),
+    Paper(PaperStep),
+    /// Eight days pass while a car with an old report is READY.
+    LetReportAge,
+    /// The office is closed for twelve days, in which certificates expire.
+    CloseOffice,
 }
 
-const STEPS: [Step; 20] = [
+const STEPS: [Step; 30] = [
+    Step::Paper(PaperStep::Sign),
+    Step::Paper(PaperStep::Reprice),
+    Step::Paper(PaperStep::VoidContract),
+    Step::Paper(PaperStep::ReviseAfterLicence),
+    Step::Paper(PaperStep::ChangeBuyer),
+    Step::Paper(PaperStep::WithdrawAfterSalesTerms),
+    Step::Paper(PaperStep::Flood),
+    Step::LetReportAge,
+    Step::CloseOffice,
+    Step::SwapInvoicedCar,
     Step::Slip(Slip::ExtraDigit),
     Step::Slip(Slip::WrongExit),
     Step::Slip(Slip::OutOfBatch),
@@ -79,6 +100,8 @@ struct Walk {
     taken: Vec<(Step, usize)>,
     /// Makes the numbers of licences and declarations.
     last_number: u32,
+    /// The highest number of a yard car whose VIN or report is in use.
+    last_yard_number: usize,
 }
 
 async fn changed_sales_agree_with_a_ledger_and_reach_their_end(settings: Settings) {
@@ -103,6 +126,7 @@ impl Walk {
     /// Begins with licensed cars on one invoice, and a second contract.
     async fn start(settings: Settings, seed: u64) -> Self {
         let (office, registry) = FlakyRegistry::open_office(settings).await;
+        office.set_company_clauses("Parts for a year.").await;
         let (_, ids) = office.sell_cars::<CARS>().await;
         let mut terms = office
             .get(&format!("/v1/contracts/{}", office.contract_id))
@@ -114,14 +138,24 @@ impl Walk {
             .await;
 
         let mut ledger = Ledger::default();
+        for buyer in [&Office::contract_terms()["buyer"], &second["buyer"]] {
+            ledger.contracts.push(LedgerContract {
+                buyer: text(&buyer["name"]),
+                has_after_sales_terms: true,
+                last_scan: None,
+            });
+        }
         for (number, id) in (1..).zip(&ids) {
             ledger.cars.push(LedgerCar {
+                number,
                 vin: vin_of(&yard_car(number)).to_owned(),
                 case_id: id.clone(),
                 contract: Some(0),
                 price: 9400.5,
                 invoice: None,
                 has_left: false,
+                sample: yard_car(number),
+                is_flooded: false,
             });
         }
         ledger.note_invoice(&office.review_invoices().await[0], &ids);
@@ -134,6 +168,7 @@ impl Walk {
             random: StdRng::seed_from_u64(seed),
             taken: Vec::new(),
             last_number: 0,
+            last_yard_number: CARS,
         }
     }
 
@@ -152,15 +187,13 @@ impl Walk {
                     .await;
             }
             Step::RefusedMove => self.move_at_impossible_price(&car).await,
-            Step::Reprice => {
-                let price: u32 = self.random.random_range(8_000..12_000);
-                self.office
-                    .set_price(&car.case_id, &price.to_string())
-                    .await;
-                self.ledger.cars[index].price = price.into();
-            }
+            Step::Reprice => self.reprice(index).await,
             Step::Slip(slip) => Box::pin(self.slip_and_correct(slip, index)).await,
-            Step::CorrectVin => self.correct_vin(index).await,
+            Step::Paper(step) => Box::pin(self.change_signed_paper(step, index)).await,
+            Step::LetReportAge => Box::pin(self.let_report_age(index)).await,
+            Step::CloseOffice => Box::pin(self.close_office(index)).await,
+            Step::CorrectVin => self.correct_vin(index, |car| car).await,
+            Step::SwapInvoicedCar => self.swap_invoiced_car(index).await,
             Step::Revise => self.revise_if_due(index).await,
             Step::Void => self.void_invoice(index).await,
             Step::FollowTasks => {
@@ -177,6 +210,7 @@ impl Walk {
             }
         }
         self.check_register().await;
+        Box::pin(self.check_cars()).await;
     }
 
     async fn check_register(&self) {
@@ -186,6 +220,23 @@ impl Walk {
                 .map_err(|fault| format!("{fault} after {:?}", self.taken))
         })
         .await;
+    }
+
+    async fn reprice(&mut self, index: usize) {
+        let price: u32 = self.random.random_range(8_000..12_000);
+        let car = &mut self.ledger.cars[index];
+        self.office
+            .set_price(&car.case_id, &price.to_string())
+            .await;
+        car.price = price.into();
+    }
+
+    /// Moves a car to the other contract, so that it passes every step again.
+    async fn begin_new_sale(&mut self, index: usize) {
+        let contract = self.ledger.cars[index]
+            .contract
+            .map(|contract| 1 - contract);
+        self.end_billed_sale(index, contract, Trouble::None).await;
     }
 
     async fn sell_if_unsold(&mut self, index: usize) {
@@ -222,7 +273,8 @@ impl Walk {
 
     async fn revise_if_due(&self, index: usize) {
         let car = &self.ledger.cars[index];
-        if self.office.car(&car.case_id).await["revisionTask"].is_object() {
+        let task = self.office.car(&car.case_id).await["revisionTask"].take();
+        if task["action"] == "TASK_ACTION_REVISE_PAPERS" {
             let paper_id = &self.ledger.invoices[car.invoice.as_ref().unwrap()];
             self.office
                 .post("/v1/papers:issue", json!({ "paperId": paper_id }))
@@ -230,16 +282,45 @@ impl Walk {
         }
     }
 
+    /// Cancels a sale, and puts a new one in its place on the invoice.
+    async fn swap_invoiced_car(&mut self, index: usize) {
+        let car = self.ledger.cars[index].clone();
+        self.end_sale(index, None, Trouble::None).await;
+        self.end_sale(index, car.contract, Trouble::None).await;
+
+        // An invoice that had no other car is void.
+        let others = self.ledger.cars.iter();
+        let mut ids: Vec<&String> = others
+            .filter(|other| other.invoice.is_some() && other.invoice == car.invoice)
+            .map(|other| &other.case_id)
+            .collect();
+        let Some(number) = car.invoice.filter(|_| !ids.is_empty()) else {
+            return;
+        };
+
+        ids.push(&self.ledger.cars[index].case_id);
+        let revision = json!({ "paperId": self.ledger.invoices[&number], "caseIds": ids });
+        self.office.post("/v1/papers:issue", revision).await;
+        self.ledger.cars[index].invoice = Some(number);
+    }
+
+    fn take_unused_yard_number(&mut self) -> usize {
+        self.last_yard_number += 1;
+        self.last_yard_number
+    }
+
     /// Corrects a VIN, has the car inspected under it, and revises its invoice.
-    async fn correct_vin(&mut self, index: usize) {
-        let right = yard_car_under_other_vin(index + 1, CARS + self.taken.len());
+    async fn correct_vin(&mut self, index: usize, edit_report: impl FnOnce(Value) -> Value) {
+        let unused_number = self.take_unused_yard_number();
+        let right = edit_report(yard_car_under_other_vin(index + 1, unused_number));
         let (office, car) = (&self.office, &mut self.ledger.cars[index]);
         let mistyped = std::mem::replace(&mut car.vin, vin_of(&right).to_owned());
+        car.sample = right.clone();
 
         office
             .post(
                 &format!("/v1/vehicles/{mistyped}:deregister"),
-                json!({ "date": today(), "reason": "OTHER" }),
+                json!({ "date": office.day_after(0), "reason": "OTHER" }),
             )
             .await;
         let known = json!({ "statusLetters": ["A"], "transfer": right["transfer"] });
@@ -287,9 +368,12 @@ impl Walk {
     async fn end_sale(&mut self, index: usize, next_contract: Option<usize>, trouble: Trouble) {
         let (office, id) = (&self.office, self.ledger.cars[index].case_id.clone());
         let call = match next_contract {
-None => office.post("/v1/cars:batchCancelSales", json!({ "caseIds": [id] })),
-Some(contract) => office.post("/v1/cars:batchMove", json!({ "contractId": self.contracts[contract], "cars": [{ "caseId": id }], "revokeCertificate": true })),
-};
+            None => office.post("/v1/cars:batchCancelSales", json!({ "caseIds": [id] })),
+            Some(contract) => {
+                let request = json!({ "contractId": self.contracts[contract], "cars": [{ "caseId": id }], "revokeCertificate": true });
+                office.post("/v1/cars:batchMove", request)
+            }
+        };
 
         match trouble {
             Trouble::None => drop(call.await),

@@ -74,6 +74,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     (
         "papers",
         &[
+            "earlier_scans",
             "paper_copies",
             "paper_marks",
             "paper_print_cases",

@@ -60,6 +60,7 @@ licence-signed-paper = { $kind ->
     }
 licence-signed-paper-void = The signed { $paper } of { $vins } is void. Have a valid one signed, and attach its scan.
 licence-signed-paper-replaced = The signed { $paper } of { $vins } was replaced by a revision. Have the revision signed, and attach its scan.
+licence-signed-paper-superseded = The attached { $paper } of { $vins } is no longer the valid one. A newer one is signed, and its scan is among the papers of the car.
 licence-signed-paper-outdated = The signed { $paper } of { $vins } is outdated. These values have changed since it was printed: { $values }. Print it again, and have it signed.
 licence-signed-terms-withdrawn = The signed contract of { $vins } was attached as one with after-sales terms, but the exporter now states that it has none. Compare the contract, and correct the statement or attach the right scan.
 licence-signed-papers-not-checked = The signed papers could not be compared with the sale just now. Ask again later.

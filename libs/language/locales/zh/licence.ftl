@@ -60,6 +60,7 @@ licence-signed-paper = { $kind ->
     }
 licence-signed-paper-void = { $vins }已签章的{ $paper }已作废。请另行签署有效的单证，并上传扫描件。
 licence-signed-paper-replaced = { $vins }已签章的{ $paper }已被修订版取代。请签署修订版，并上传扫描件。
+licence-signed-paper-superseded = { $vins }所附的{ $paper }已不是现行版本。新版本已签署，其扫描件见该车的单证。
 licence-signed-paper-outdated = { $vins }已签章的{ $paper }已过时，打印后下列内容有变：{ $values }。请重新打印并签章。
 licence-signed-terms-withdrawn = { $vins }已签章的合同上传时注明含售后条款，但出口企业现在声明合同没有售后条款。请核对合同，并更正声明或上传正确的扫描件。
 licence-signed-papers-not-checked = 暂时无法将已签章的单证与本次销售核对，请稍后再查询。

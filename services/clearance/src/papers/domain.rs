@@ -5,6 +5,8 @@ pub mod history;
 pub mod issue;
 pub mod price;
 pub mod rules;
+pub mod scans;
+pub mod signed;
 pub mod values;
 
 use std::collections::BTreeSet;
@@ -17,7 +19,6 @@ use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
 use self::values::AFTER_SALES;
-use crate::cases::domain::State;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
@@ -134,6 +135,11 @@ impl PrintedPaper {
             .map(|printed| printed.value.as_str())
     }
 
+    /// True if the paper shows the VIN of this car, or the one that it had before a correction.
+    pub fn names_car(&self, case: &Case) -> bool {
+        self.vins().any(|vin| is_vin_of(case, vin))
+    }
+
     /// A printed value of one car; empty if the paper does not show it.
     fn car_value(&self, vin: &str, name: &str) -> String {
         let printed = self
@@ -163,18 +169,7 @@ impl PrintedPaper {
         file: &ScannedFile,
         outlets: &[ServiceOutlet],
     ) -> Option<Document> {
-        let (kind, code) = match Kind::from_name(&self.kind)? {
-            Kind::ConformityDeclaration => {
-                kind_with_its_code(DocumentKind::DestinationStandardDeclaration)
-            }
-            Kind::AfterSalesConfirmation => {
-                kind_with_its_code(DocumentKind::AfterSalesConfirmation)
-            }
-            Kind::Invoice => kind_with_its_code(DocumentKind::Invoice),
-            Kind::PackingList => (DocumentKind::Other, "packing-list"),
-            Kind::SalesContract => kind_with_its_code(DocumentKind::Contract),
-            _ => return None,
-        };
+        let (kind, code) = scans::document_of_paper(Kind::from_name(&self.kind)?)?;
 
         let is_letter = kind == DocumentKind::AfterSalesConfirmation;
         let own_number = self
@@ -232,19 +227,6 @@ impl PrintedPaper {
         Some(document)
     }
 
-    /// The scan of an earlier issue of this sales contract, if a case has one and may still get another.
-    pub fn find_replaced_scan<'a>(&self, case: &'a Case) -> Option<&'a Document> {
-        let scan = case.latest_document(DocumentKind::Contract)?;
-        let number = scan.file_name.strip_prefix("sales-contract-")?;
-
-        let is_replaced = self.contract.is_some()
-            && scan.statements.language == PRINTED_CONTRACT_LANGUAGE
-            && number != self.number;
-        let may_change =
-            case.can_be_submitted() || case.state == State::Ready && case.applied_on.is_none();
-        (is_replaced && may_change).then_some(scan)
-    }
-
     /// A contract may name a car by its sales title, so it says nothing about the registered model.
     fn add_contract_statements(&self, document: &mut Document) {
         let signed_on = self.shared_value("contract.date").parse().ok();
@@ -259,12 +241,13 @@ impl PrintedPaper {
     }
 }
 
+fn is_vin_of(case: &Case, vin: &str) -> bool {
+    let mut vins = case.former_vins.iter().chain([&case.vin]);
+    vins.any(|own| own.as_str() == vin)
+}
+
 fn hash_to_print_number(parts: &[&[u8]]) -> String {
     let mut number = Digest::of_parts(parts).to_string().to_uppercase();
     number.truncate(PRINT_NUMBER_DIGITS);
     number
-}
-
-fn kind_with_its_code(kind: DocumentKind) -> (DocumentKind, &'static str) {
-    (kind, kind.code())
 }

@@ -3,6 +3,7 @@
 mod cars;
 pub(crate) mod codes;
 mod copies;
+mod drafts;
 pub(crate) mod for_buyers;
 pub(crate) mod issued;
 mod issuing;
@@ -12,6 +13,7 @@ pub(crate) mod print;
 mod records;
 mod sales_contracts;
 pub(crate) mod scans;
+mod signed;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

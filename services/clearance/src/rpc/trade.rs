@@ -17,6 +17,7 @@ use crate::buyer_links::{rpc as buyer_links, wire as link_wire};
 use crate::cases::service::callers::RecordId;
 use crate::error::Error;
 use crate::licences::wire::encode_batch;
+use crate::papers::rpc::encode_reviewed_batch;
 use crate::papers::service::Papers;
 use crate::rpc::RpcResult;
 use crate::rpc::repeats::{RepeatableWrite, RunningWrites};
@@ -61,9 +62,7 @@ impl TradeHandlers {
         self.papers
             .add_sales(caller, std::slice::from_mut(&mut car))
             .await?;
-        if car.caller_prepares {
-            self.papers.add_revision_task(caller, &mut car).await;
-        }
+        self.papers.review_papers_of_car(caller, &mut car).await;
         Ok(Response::new(cars::encode_car(car, true)))
     }
 }
@@ -480,7 +479,9 @@ impl ExportTrade for TradeHandlers {
         let report = requests::decode_licence_report(request.into_inner())?;
 
         let batch = self.service.report_licence(&caller, report).await?;
-        Ok(Response::new(encode_batch(batch, &self.service.clock)))
+        Ok(Response::new(
+            encode_reviewed_batch(&self.papers, &caller, batch).await,
+        ))
     }
 
     async fn batch_report_exits(

@@ -20,7 +20,7 @@ mod loose_ends;
 mod moves;
 mod next_numbers;
 mod next_steps;
-mod outcome;
+pub(super) mod outcome;
 mod paper_reports;
 mod printout;
 mod revocation;

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::Walk;
-use crate::trade::office::{blocking_requirements, text, today};
+use super::{MAX_TASKS, Walk};
+use crate::trade::office::{CLERK, blocking_requirements, text};
 use crate::trade::yard::{eventually, items};
 
 impl Walk {
@@ -23,6 +23,17 @@ impl Walk {
         car
     }
 
+    pub(super) async fn follow_tasks_until(&mut self, index: usize, action: &str) -> Value {
+        for _ in 0..MAX_TASKS {
+            let car = self.read_settled_car(index).await;
+            if car["nextStep"]["action"] == format!("TASK_ACTION_{action}") {
+                return car;
+            }
+            self.follow_task(index).await;
+        }
+        unreachable!("the car never reaches {action} after {:?}", self.taken);
+    }
+
     /// Takes the next step of a car. Returns false if it has none.
     pub(super) async fn follow_task(&mut self, index: usize) -> bool {
         let car = self.read_settled_car(index).await;
@@ -37,6 +48,7 @@ impl Walk {
         );
         self.last_number += 1;
         let number = self.last_number;
+        let today = office.day_after(0);
 
         let (path, request) = match action.trim_start_matches("TASK_ACTION_") {
             "ATTACH_DOCUMENTS" => {
@@ -44,6 +56,23 @@ impl Walk {
                 office
                     .attach(&id, &codes.iter().map(String::as_str).collect::<Vec<_>>())
                     .await;
+                return true;
+            }
+            "DECIDE" | "RESOLVE_SUSPENSION" => {
+                office.permit(&id).await;
+                return true;
+            }
+            "CHANGE_TRIP" => {
+                self.plan_departure(index, 18).await;
+                return true;
+            }
+            // A contract that was signed for a mistyped VIN gives way to the company's own.
+            "RESOLVE_OBSTACLE" if self.has_contract_of_other_vin(index).await => {
+                office.attach(&id, &["sales-contract"]).await;
+                return true;
+            }
+            "SETTLE_EXPIRY" => {
+                self.renew_expired_car(index).await;
                 return true;
             }
             "SUBMIT" => (
@@ -54,7 +83,7 @@ impl Walk {
                 let ready = office.get("/v1/cars?caseState=CASE_STATE_READY").await;
                 let ids: Vec<&Value> = items(&ready["cars"])
                     .iter()
-                    .filter(|car| car["batchId"].is_null())
+                    .filter(|car| car["nextStep"]["action"] == action)
                     .map(|car| &car["caseId"])
                     .collect();
                 (
@@ -72,7 +101,7 @@ impl Walk {
             "APPLY_FOR_LICENCE" => (format!("{batch}:submit"), json!({})),
             "ENTER_LICENCE" => (
                 format!("{batch}:reportLicence"),
-                json!({ "licenceNumber": format!("26-65-2{number:05}"), "issued": today() }),
+                json!({ "licenceNumber": format!("26-65-2{number:05}"), "issued": today }),
             ),
             "RENEW_LEFT_BEHIND" => (
                 "/v1/cars:batchRenew".to_owned(),
@@ -83,20 +112,59 @@ impl Walk {
                 self.ledger.cars[index].has_left = true;
                 (
                     "/v1/cars:batchReportExits".to_owned(),
-                    json!({ "caseIds": [id], "date": today(), "declarationNumber": format!("940220260{number:09}") }),
+                    json!({ "caseIds": [id], "date": today, "declarationNumber": format!("940220260{number:09}") }),
                 )
             }
             "ENTER_DEREGISTRATION" => (
                 "/v1/cars:batchReportDeregistrations".to_owned(),
-                json!({ "caseIds": [id], "date": today(), "document": format!("注销 {number:06}") }),
+                json!({ "caseIds": [id], "date": today, "document": format!("注销 {number:06}") }),
             ),
-            _ => unreachable!("an honest car is at a dead end: {car:#}"),
+            _ => unreachable!(
+                "an honest car is at a dead end after {:?}: {car:#}",
+                self.taken
+            ),
         };
 
         let response = office.post(&path, request).await;
         if action.ends_with("LEFT_BEHIND") {
             self.ledger.cars[index].case_id = text(&response["results"][0]["caseId"]);
         }
+        if action.ends_with("APPLY_FOR_LICENCE") || action.ends_with("ENTER_LICENCE") {
+            self.check_clerk_is_told(index, &response).await;
+        }
         true
+    }
+
+    /// Starts an expired car again. A refusal must name the clock, and the way on.
+    async fn renew_expired_car(&mut self, index: usize) {
+        const PATH: &str = "/v1/cars:batchRenew";
+        let mut request = json!({ "caseIds": [self.ledger.cars[index].case_id] });
+
+        let mut response = self.office.post_as(CLERK, PATH, request.clone()).await;
+        if let Some(message) = response["results"][0]["problem"]["message"].as_str() {
+            assert!(message.contains("clock"), "{message}");
+            request["revokeCertificate"] = json!(true);
+            response = self.office.post(PATH, request).await;
+        }
+        self.ledger.cars[index].case_id = text(&response["results"][0]["caseId"]);
+    }
+
+    /// Changes the contract of a car.
+    pub(super) async fn edit_contract(&self, index: usize, edit: impl FnOnce(&mut Value)) {
+        let contract = self.ledger.cars[index].contract.unwrap();
+        let path = format!("/v1/contracts/{}", self.contracts[contract]);
+        let mut terms = self.office.get(&path).await;
+        edit(&mut terms);
+        self.office
+            .post(&format!("{path}:update"), json!({ "contract": terms }))
+            .await;
+    }
+
+    pub(super) async fn plan_departure(&self, index: usize, in_days: i64) {
+        self.edit_contract(index, |contract| {
+            contract["departure"] = self.office.day_after(in_days);
+            contract["arrival"] = self.office.day_after(in_days + 6);
+        })
+        .await;
     }
 }

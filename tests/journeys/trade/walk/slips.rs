@@ -1,13 +1,10 @@
 //! The slips of an honest company of one person, each with its correction.
 
-use serde_json::{Value, json};
-use tongguan_access::Role;
+use serde_json::json;
 
-use super::{MAX_TASKS, Trouble, Walk};
-use crate::trade::office::{CLERK, EXPORTER, Party, refusal_of, text};
+use super::Walk;
+use crate::trade::office::{CLERK, OFFICER, refusal_of, text};
 use crate::trade::yard::items;
-
-const OFFICER: Party = (Role::LicenceOfficer, EXPORTER);
 
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Slip {
@@ -23,12 +20,9 @@ pub(super) enum Slip {
 
 impl Walk {
     pub(super) async fn slip_and_correct(&mut self, slip: Slip, index: usize) {
-        // Each slip begins with a new sale, so that the car passes every step again.
         let stale_id = self.ledger.cars[index].case_id.clone();
-        let contract = self.ledger.cars[index]
-            .contract
-            .map(|contract| 1 - contract);
-        self.end_billed_sale(index, contract, Trouble::None).await;
+        self.begin_new_sale(index).await;
+        let contract = self.ledger.cars[index].contract;
 
         match slip {
             Slip::ExtraDigit => self.mistype_mileage_and_settle_it(index).await,
@@ -62,17 +56,6 @@ impl Walk {
                 );
             }
         }
-    }
-
-    async fn follow_tasks_until(&mut self, index: usize, action: &str) -> Value {
-        for _ in 0..MAX_TASKS {
-            let car = self.read_settled_car(index).await;
-            if car["nextStep"]["action"] == format!("TASK_ACTION_{action}") {
-                return car;
-            }
-            self.follow_task(index).await;
-        }
-        unreachable!("the car never reaches {action} after {:?}", self.taken);
     }
 
     async fn mistype_mileage_and_settle_it(&mut self, index: usize) {

@@ -180,6 +180,9 @@ pub struct Case {
     /// The bars that the company or the case admitted when the case was judged.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub admitted_bars: DeclaredFacts,
+    /// Its scans of void or replaced papers when the case was judged.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub obsolete_scans: Vec<super::own_records::ObsoleteScan>,
     /// Stored files and the author of the compliance status when the case was judged; `None` if an older version judged it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub provenance: Option<super::sources::Provenance>,
@@ -368,6 +371,7 @@ impl Case {
             waiting_mandates: Vec::new(),
             compliance: None,
             admitted_bars: DeclaredFacts::new(),
+            obsolete_scans: Vec::new(),
             provenance: None,
             by_authority: std::collections::BTreeSet::new(),
             has_attested_arrival: false,

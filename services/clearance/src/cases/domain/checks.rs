@@ -30,7 +30,7 @@ pub const RULE_ID_PREFIX: &str = "CHECK-";
 ///
 /// Increase it by one when you add checks. Each check names its first version, so that old decisions are replayed with their own
 /// checks.
-pub const VERSION: u32 = 8;
+pub const VERSION: u32 = 9;
 
 /// The first version that sees what corrections took back, and that looks at the files of all needed documents.
 const SEES_CORRECTIONS_SINCE: u32 = 5;
@@ -73,6 +73,8 @@ pub enum Remedy {
     OwnFiles,
     /// The exporter attaches a scan that can be read.
     ReadableFile,
+    /// The exporter attaches the scan of a valid paper.
+    ValidPaper,
     /// Only a person's decision.
     Decision,
 }
@@ -148,6 +150,7 @@ impl Contradiction {
         self.remedy != Remedy::Wait
             && ![
                 table::BLANK_FILE,
+                table::OBSOLETE_SCAN,
                 FINDING_ON_PAPER,
                 table::FINDING_TAKEN_BACK,
                 INSPECTED_DAMAGE,
@@ -224,6 +227,7 @@ pub fn is_answered_by_value(version: u32, rule_id: &str) -> bool {
                 table::ODOMETER_WENT_BACK
                     | table::ODOMETER_ROSE
                     | table::FINDING_TAKEN_BACK
+                    | table::OBSOLETE_SCAN
                     | INSPECTED_DAMAGE
             )
         )
@@ -487,6 +491,11 @@ impl Remedy {
                 "exporter",
                 "attach a readable scan in its place",
                 "请改传清晰的扫描件",
+            ),
+            Self::ValidPaper => (
+                "exporter",
+                "have the valid paper signed, and attach its scan",
+                "请签署现行有效的单证并上传其扫描件",
             ),
             Self::Document(code) => {
                 let en = format!("attach a written explanation with evidence ({code})");

@@ -1,5 +1,6 @@
 //! What this service's own database says today about a car, and whether its case was judged by that.
 
+use serde::{Deserialize, Serialize};
 use time::Date;
 
 use super::blocker::ExportBlocker;
@@ -7,6 +8,17 @@ use super::compliance::ComplianceStatus;
 use super::current_judgement::{CurrentJudgement, PlannedTrip};
 use super::decision::ChangeAfterDecision;
 use super::{Case, DeclaredFacts};
+
+/// A document whose file is the scan of a paper that was voided or revised since.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ObsoleteScan {
+    /// The code of the document.
+    pub code: String,
+    /// The number at the foot of the scanned pages.
+    pub print_number: String,
+    /// False if a revision has replaced the paper.
+    pub is_void: bool,
+}
 
 /// Every input of a judgement that neither the case nor a peer holds.
 #[derive(Debug, Clone, Default)]
@@ -19,6 +31,8 @@ pub struct OwnRecords {
     pub planned_trip: Option<PlannedTrip>,
     /// The buyer's kind and purpose in today's contract, if the licensed case was decided for others.
     pub changed_buyer_facts: DeclaredFacts,
+    /// The scans that hold the car for an officer.
+    pub obsolete_scans: Vec<ObsoleteScan>,
     /// The stop orders of the car, and the settlements that were taken back.
     pub blockers: Vec<ExportBlocker>,
     /// A ban that officers had no right to lift.
@@ -37,6 +51,7 @@ impl OwnRecords {
             admitted_bars,
             planned_trip,
             changed_buyer_facts,
+            obsolete_scans,
             blockers,
             overridden_ban,
             // This is a result, not an input.
@@ -55,6 +70,7 @@ impl OwnRecords {
             && *admitted_bars == case.admitted_bars
             && planned_trip.is_none()
             && changed_buyer_facts.is_empty()
+            && *obsolete_scans == case.obsolete_scans
             && blockers
                 .iter()
                 .all(|blocker| case.has_waived_blocker(blocker))
@@ -73,6 +89,7 @@ impl OwnRecords {
     pub fn copy_into(&self, case: &mut Case) {
         case.compliance.clone_from(&self.compliance);
         case.admitted_bars.clone_from(&self.admitted_bars);
+        case.obsolete_scans.clone_from(&self.obsolete_scans);
         case.declared.extend(self.changed_buyer_facts.clone());
     }
 }

@@ -64,9 +64,9 @@ const SELECT_CASE: &str = read!(papers, decision; "c.tenant_id = $1 and c.id = $
 const SELECT_WITH_DOCUMENTS: &str = read!(papers);
 /// Reads cases without decisions, journals and documents.
 pub(super) const SELECT_WITHOUT_PARTS: &str = read!();
-/// Reads claimed cases with what most of their work needs: the documents before a decision, and [`DecisionSummary`] after it.
+/// Reads claimed cases with what most of their work needs: the documents until the licence, and [`DecisionSummary`] after a decision.
 pub(super) const SELECT_CLAIMED: &str = read!(
-    papers if "c.state in ('SUBMITTED', 'GATHERING', 'PARKED')",
+    papers if "c.state in ('SUBMITTED', 'GATHERING', 'PARKED', 'READY')",
     stated if "c.state in ('READY', 'LICENSED', 'CERTIFIED', 'RESERVED', 'EXITED')"
 );
 

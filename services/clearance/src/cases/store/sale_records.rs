@@ -7,14 +7,18 @@ use tongguan_storage::Result;
 use tongguan_vocabulary::Tenant;
 
 use crate::cases::domain::current_judgement::CurrentContract;
+use crate::cases::domain::own_records::ObsoleteScan;
 use crate::cases::domain::{Case, DeclaredFacts};
 
-/// What the exporter's company and contract say today about one case.
+/// What the exporter's company, contract and papers say today about one case.
 pub(crate) struct CurrentTerms {
     /// The bars that the company or the case admits.
     pub(crate) admitted_bars: DeclaredFacts,
     /// Empty unless the car is licensed and has not left. Other cases get their terms copied.
     pub(crate) contract: CurrentContract,
+    /// The scans of void or replaced papers that hold the car. From its application on, these are
+    /// the ones that the case has stored, because a later one only warns.
+    pub(crate) obsolete_scans: Vec<ObsoleteScan>,
 }
 
 /// The records of sales. `papers` implements this on the stores, because the services of `trade`

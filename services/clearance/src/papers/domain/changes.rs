@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use tongguan_papers::{Change, Draft, Kind};
 use uuid::Uuid;
 
-use super::PrintedPaper;
 use super::history::{IssueHistory, IssuedPaper};
+use super::{PrintedPaper, is_vin_of};
+use crate::cases::domain::Case;
 
 /// A contract is signed before its cars are driven to the inspection and to the border.
 const MILEAGE_TOLERANCE_KM: u32 = 1_000;
@@ -35,6 +36,28 @@ impl PrintedPaper {
         changes.retain(|change| !keeps_number(change));
         changes
     }
+
+    /// The changes that make a signed paper wrong. Totals are left out, so the draft needs only the
+    /// cars whose changes the caller reads.
+    pub fn find_changes_since_signature(&self, draft: &Draft) -> Vec<Change> {
+        let mut changes = self.changes_in(draft);
+        changes.retain(|change| !change.printed.name.starts_with("total."));
+
+        if draft.kind == Kind::SalesContract {
+            changes.retain(changes_the_agreement);
+        } else {
+            // A paper leaves out a value in which its cars differ, and fewer cars may share it.
+            changes.retain(|change| {
+                !change.printed.vin.is_empty() || !change.printed.value.is_empty()
+            });
+        }
+        changes
+    }
+}
+
+/// True if a change is about this car, or about the whole paper.
+pub fn concerns_car(change: &Change, case: &Case) -> bool {
+    change.printed.vin.is_empty() || is_vin_of(case, &change.printed.vin)
 }
 
 impl IssueHistory {

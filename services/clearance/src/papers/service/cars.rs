@@ -1,6 +1,6 @@
 //! Reads all that papers print about cars: case, company, contract, registry, inspection, entered values and rules.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_access::Caller;
 use tongguan_papers::{Car, Consignment, Kind, Values};
@@ -32,6 +32,7 @@ pub(super) struct CarForPapers {
     /// True if another exporter holds the car, so that nothing about it may be printed.
     is_withheld: bool,
     has_findings_loaded: bool,
+    has_rules_checked: bool,
     /// Its contract as it is today.
     pub(super) contract: Option<Contract>,
     pub(super) keeps_former_buyer: bool,
@@ -41,9 +42,37 @@ pub(super) struct CarForPapers {
 pub(super) type CarsForPapers = BTreeMap<Uuid, CarForPapers>;
 
 impl Papers {
+    /// Adds to `cars` what this kind of paper prints about these cases, unless it is there already.
+    /// `kind` is `None` for all papers of a consignment.
+    pub(super) async fn load_cars(
+        &self,
+        caller: &Caller,
+        kind: Option<Kind>,
+        ids: &[Uuid],
+        cars: &mut CarsForPapers,
+    ) -> Result<(), Error> {
+        let mut further_ids = ids.to_vec();
+        further_ids.retain(|id| !cars.contains_key(id));
+        cars.append(&mut self.read_cars_for_papers(caller, &further_ids).await?);
+
+        let ids: BTreeSet<&Uuid> = ids.iter().collect();
+        let mut chosen: Vec<&mut CarForPapers> = cars
+            .values_mut()
+            .filter(|car| ids.contains(&car.case.id))
+            .collect();
+        let has_declaration = matches!(kind, None | Some(Kind::ConformityDeclaration));
+        if has_declaration {
+            self.add_rule_checks(&caller.tenant, &mut chosen).await?;
+        }
+        if has_declaration || kind == Some(Kind::SalesContract) {
+            self.add_findings(&caller.tenant, &mut chosen).await?;
+        }
+        Ok(())
+    }
+
     /// Loads everything that papers print about these cases, except the results of the rules and the findings. Fails if the
     /// registry or the inspection service is down, so that an outage never looks like a missing value.
-    pub(super) async fn load_cars_for_papers(
+    async fn read_cars_for_papers(
         &self,
         caller: &Caller,
         ids: &[Uuid],
@@ -89,6 +118,7 @@ impl Papers {
                         entered: car.trade.entered,
                         is_withheld,
                         has_findings_loaded: false,
+                        has_rules_checked: false,
                     },
                 );
             }
@@ -96,15 +126,16 @@ impl Papers {
         Ok(described)
     }
 
-    /// Adds what the rules say about each car, and what was found about it, for the declaration of conformity.
-    pub(super) async fn add_rule_checks_and_findings(
+    /// Adds what the rules say about each car, unless that is loaded already.
+    async fn add_rule_checks(
         &self,
         tenant: &Tenant,
-        cars: &mut CarsForPapers,
+        cars: &mut [&mut CarForPapers],
     ) -> Result<(), Error> {
         let today = self.clock.today_in_china();
         let (withheld, mut unchecked): (Vec<_>, Vec<_>) = cars
-            .values_mut()
+            .iter_mut()
+            .filter(|described| !described.has_rules_checked)
             .partition(|described| described.is_withheld);
         for described in withheld {
             described.car.rule_check =
@@ -119,19 +150,20 @@ impl Papers {
                 .await?;
             for (described, judgement) in chunk.iter_mut().zip(judgements) {
                 described.car.rule_check = rules::to_rule_check(&judgement, &described.case);
+                described.has_rules_checked = true;
             }
         }
-        self.add_findings(tenant, cars).await
+        Ok(())
     }
 
     /// Adds what was found about each car, unless that is loaded already.
-    pub(super) async fn add_findings(
+    async fn add_findings(
         &self,
         tenant: &Tenant,
-        cars: &mut CarsForPapers,
+        cars: &mut [&mut CarForPapers],
     ) -> Result<(), Error> {
         let (withheld, mut unchecked): (Vec<_>, Vec<_>) = cars
-            .values_mut()
+            .iter_mut()
             .filter(|described| !described.has_findings_loaded)
             .partition(|described| described.is_withheld);
         for described in withheld {
@@ -146,13 +178,12 @@ impl Papers {
                 .await?;
 
             for described in chunk {
-                described.has_findings_loaded = true;
-
                 // A paper must not print an outage as a finding.
                 let CarForPapers {
                     case,
                     gathered,
                     car,
+                    has_findings_loaded,
                     ..
                 } = described;
                 let mut unreachable = Vec::new();
@@ -164,6 +195,7 @@ impl Papers {
                     return Err(PeerError::Unavailable { peer }.into());
                 }
                 car.findings = disclose_findings(case, gathered, &history, true);
+                *has_findings_loaded = true;
             }
         }
         Ok(())

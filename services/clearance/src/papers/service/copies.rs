@@ -5,7 +5,7 @@ use tongguan_papers::{FinishedPaper, Format, IssueMark, Kind, PrintOptions, Seco
 use tongguan_rpc::run_blocking;
 use tongguan_vocabulary::{FieldFault, Tenant};
 
-use super::cars::CarsForPapers;
+use super::drafts::DraftCache;
 use super::print::{PaperFile, ensure_ready};
 use super::{Papers, SelectedCases};
 use crate::cases::service::rights::may_see_company;
@@ -55,7 +55,7 @@ impl Papers {
                 kind,
                 &print.case_ids,
                 None,
-                &mut CarsForPapers::new(),
+                &mut DraftCache::default(),
             )
             .await?;
         let draft = todays.with_printed_values(&print.values);

@@ -114,6 +114,7 @@ impl Papers {
                 self.clock.now(),
             )
             .await?;
+        self.judge_signed_cars_again(caller, &opened.history).await;
         self.read_issued_paper(caller, &paper.latest).await
     }
 

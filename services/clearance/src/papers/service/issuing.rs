@@ -1,10 +1,12 @@
 //! The one way in which a draft is issued, by a download or by `IssuePaper`.
 
+use std::sync::Arc;
+
 use tongguan_access::Caller;
 use tongguan_papers::{Draft, Kind, Text};
 use tongguan_vocabulary::{FieldFault, Vin};
 
-use super::cars::CarsForPapers;
+use super::drafts::DraftCache;
 use super::print::ensure_ready;
 use super::{PaperSelection, Papers, SelectedCases};
 use crate::cases::store::restored_copy::is_issuing_suspended;
@@ -125,6 +127,7 @@ impl Papers {
                 .all(|earlier| earlier.print.number != print.number)
         {
             self.remove_replaced_scans(chosen, print).await?;
+            self.judge_signed_cars_again(&chosen.caller, history).await;
         }
         Ok(outcome)
     }
@@ -145,6 +148,7 @@ impl Papers {
         }
         let remaining = history.remaining_cars(paper);
         if remaining.is_empty() {
+            // No car remains that could rest on it.
             return Ok(self
                 .store
                 .void_paper(&caller.tenant, &history.cars, paper, None, self.clock.now())
@@ -195,6 +199,7 @@ impl Papers {
             Err(Error::RestoredCopy) => return Ok(true),
             outcome => outcome?,
         };
+        self.judge_signed_cars_again(caller, history).await;
         Ok(!matches!(
             outcome,
             Err(IssueObstacle::CasesEnded(_) | IssueObstacle::NotRevisable)
@@ -211,9 +216,10 @@ impl Papers {
             kind,
             &chosen.ids(),
             chosen.batch.as_ref(),
-            &mut CarsForPapers::new(),
+            &mut DraftCache::default(),
         )
         .await
+        .map(Arc::unwrap_or_clone)
     }
 
     async fn prepare_issue(

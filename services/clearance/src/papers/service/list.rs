@@ -1,22 +1,21 @@
 //! Lists the papers of cars with what each lacks and how its prints stand, and stores the values that complete them.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use tongguan_access::Caller;
 use tongguan_papers::{
     Change, Draft, EditableValue, Kind, MAX_TEXT_CHARACTERS, TemplateLibrary, ValueDefinition,
     ValueFormat,
 };
-use tongguan_rpc::{Violations, run_blocking};
+use tongguan_rpc::Violations;
 use tongguan_vocabulary::{FieldFault, Vin};
 use tracing::instrument;
 use uuid::Uuid;
 
 use super::cars::CarsForPapers;
+use super::drafts::DraftCache;
 use super::{PaperSelection, Papers, SelectedCases};
 use crate::error::Error;
-use crate::licences::domain::Batch;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::changes::Comparison;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper, StoredPrint};
@@ -150,22 +149,8 @@ impl Papers {
     /// Drafts every paper of the selected cases, and adds to each its latest prints and the values that have changed since they
     /// were printed.
     async fn build_paper_list(&self, chosen: &SelectedCases) -> Result<PaperList, Error> {
-        let tenant = &chosen.caller.tenant;
-        let ids = chosen.ids();
-        let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
-        self.add_rule_checks_and_findings(tenant, &mut cars).await?;
-
-        let library = self.library.get()?;
-        let only_kind = chosen.contract.map(|_| Kind::SalesContract);
-        let consignment = self
-            .build_consignment(tenant, only_kind, &cars, &ids, chosen.batch.as_ref())
-            .await?;
-        let drafting = Arc::clone(&library);
-        let drafts = run_blocking(move || match only_kind {
-            Some(kind) => vec![drafting.draft_paper(&consignment, kind, "")],
-            None => drafting.draft_all_papers(&consignment),
-        })
-        .await;
+        let mut cache = DraftCache::default();
+        let drafts = self.draft_all_papers(chosen, &mut cache).await?;
         let history = self.read_history_of(chosen).await?;
 
         let mut views = Vec::with_capacity(drafts.len());
@@ -187,7 +172,7 @@ impl Papers {
                             &chosen.caller,
                             &stored.print,
                             &history,
-                            &mut cars,
+                            &mut cache,
                         )
                         .await?;
                     prints.push(PrintView { stored, changes });
@@ -202,7 +187,7 @@ impl Papers {
                 unissued: Vec::new(),
             };
             if view.draft.kind.is_issued_by_printing() {
-                self.add_issued_papers(&mut view, chosen, &history, &mut cars)
+                self.add_issued_papers(&mut view, chosen, &history, &mut cache)
                     .await?;
             }
             views.push(view);
@@ -213,7 +198,12 @@ impl Papers {
                 .has_unconfirmed_numbers(&chosen.caller, chosen.exporter_code())
                 .await?,
             papers: views,
-            editable_values: list_editable_values(&library, chosen, &cars, &numbers),
+            editable_values: list_editable_values(
+                &*self.library.get()?,
+                chosen,
+                &cache.cars,
+                &numbers,
+            ),
         })
     }
 
@@ -223,7 +213,7 @@ impl Papers {
         view: &mut PaperView,
         chosen: &SelectedCases,
         history: &IssueHistory,
-        cars: &mut CarsForPapers,
+        cache: &mut DraftCache,
     ) -> Result<(), Error> {
         let (caller, kind) = (&chosen.caller, view.draft.kind);
         let is_issued = |id: Uuid| match chosen.contract {
@@ -247,7 +237,7 @@ impl Papers {
             }
 
             view.issued
-                .push(self.review_paper(caller, history, paper, cars).await?);
+                .push(self.review_paper(caller, history, paper, cache).await?);
         }
 
         // Cars that all have their invoices need no warning.
@@ -272,12 +262,12 @@ impl Papers {
         caller: &Caller,
         history: &IssueHistory,
         paper: &IssuedPaper,
-        cars: &mut CarsForPapers,
+        cache: &mut DraftCache,
     ) -> Result<IssuedView, Error> {
         let mut next_cars = None;
         if paper.is_live() {
             next_cars = self
-                .find_cars_of_next_revision(&caller.tenant, &paper.latest)
+                .find_cars_of_next_revision(&caller.tenant, &paper.latest, cache)
                 .await?;
         }
         let ids = next_cars.as_ref().unwrap_or(&paper.cars);
@@ -287,7 +277,7 @@ impl Papers {
         let is_visible = paper.is_live() && self.may_see_cases(caller, ids).await?;
         if is_visible && !paper.marks.is_erased {
             let draft = self
-                .draft_for_cases(caller, paper.kind, ids, None, cars)
+                .draft_for_cases(caller, paper.kind, ids, None, cache)
                 .await?;
             changes = history.find_reasons_to_revise(&draft, paper, Comparison::Outdating);
         }
@@ -307,7 +297,7 @@ impl Papers {
         caller: &Caller,
         print: &PrintedPaper,
         history: &IssueHistory,
-        cars: &mut CarsForPapers,
+        cache: &mut DraftCache,
     ) -> Result<Vec<Change>, Error> {
         let Some(kind) = Kind::from_name(&print.kind) else {
             return Ok(Vec::new());
@@ -315,7 +305,7 @@ impl Papers {
 
         // A paper whose cars were renewed has left its batch behind.
         let mut ids = self
-            .find_cars_of_next_revision(&caller.tenant, print)
+            .find_cars_of_next_revision(&caller.tenant, print, cache)
             .await?
             .unwrap_or_else(|| history.cases_of(print));
         if ids != print.case_ids && !self.may_see_cases(caller, &ids).await? {
@@ -330,41 +320,9 @@ impl Papers {
         }
 
         let draft = self
-            .draft_for_cases(caller, kind, &ids, batch.as_ref(), cars)
+            .draft_for_cases(caller, kind, &ids, batch.as_ref(), cache)
             .await?;
         Ok(history.find_changes(&draft, print))
-    }
-
-    /// Drafts a paper from today's values. Loads the cars that `cars` lacks, and adds them to it.
-    pub(super) async fn draft_for_cases(
-        &self,
-        caller: &Caller,
-        kind: Kind,
-        ids: &[Uuid],
-        batch: Option<&Batch>,
-        cars: &mut CarsForPapers,
-    ) -> Result<Draft, Error> {
-        let tenant = &caller.tenant;
-        let further_ids: Vec<Uuid> = ids
-            .iter()
-            .copied()
-            .filter(|id| !cars.contains_key(id))
-            .collect();
-        let mut further_cars = self.load_cars_for_papers(caller, &further_ids).await?;
-        if kind == Kind::ConformityDeclaration {
-            self.add_rule_checks_and_findings(tenant, &mut further_cars)
-                .await?;
-        }
-        cars.append(&mut further_cars);
-        if kind == Kind::SalesContract {
-            self.add_findings(tenant, cars).await?;
-        }
-
-        let library = self.library.get()?;
-        let consignment = self
-            .build_consignment(tenant, Some(kind), cars, ids, batch)
-            .await?;
-        Ok(run_blocking(move || library.draft_for_comparison(&consignment, kind)).await)
     }
 }
 

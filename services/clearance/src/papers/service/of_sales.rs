@@ -8,7 +8,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Papers;
-use super::cars::CarsForPapers;
+use super::drafts::DraftCache;
 use super::list::IssuedView;
 use crate::cases::domain::Case;
 use crate::cases::service::rights::needs_mandate;
@@ -53,9 +53,20 @@ impl Papers {
         Ok(())
     }
 
-    /// Gives a car the task to revise its papers, if one of them needs that. A service that is down is noted in the car.
-    pub(crate) async fn add_revision_task(&self, caller: &Caller, car: &mut CarView) {
-        match self.find_revision_task(caller, car).await {
+    /// Compares the papers of a car with its sale: adds the task to revise them, and the warnings
+    /// about signed ones. A service that is down is noted in the car.
+    pub(crate) async fn review_papers_of_car(&self, caller: &Caller, car: &mut CarView) {
+        let mut cache = DraftCache::default();
+        if car.caller_prepares {
+            self.add_revision_task(caller, car, &mut cache).await;
+        }
+        car.sale.warnings = self
+            .warn_of_signed_papers_of_car(caller, car, &mut cache)
+            .await;
+    }
+
+    async fn add_revision_task(&self, caller: &Caller, car: &mut CarView, cache: &mut DraftCache) {
+        match self.find_revision_task(caller, car, cache).await {
             Ok(task) => car.sale.revision_task = task,
             Err(Error::Peer(outage)) => {
                 default_on_outage::<()>(Err(outage), "registry", &mut car.unreachable);
@@ -70,6 +81,7 @@ impl Papers {
         &self,
         caller: &Caller,
         car: &CarView,
+        cache: &mut DraftCache,
     ) -> Result<Option<Task>, Error> {
         let history = self
             .read_issue_history(&caller.tenant, std::slice::from_ref(&car.case))
@@ -84,23 +96,14 @@ impl Papers {
             return Ok(None);
         }
 
-        let mut described = CarsForPapers::new();
         for paper in papers {
-            let review = self
-                .review_paper(caller, &history, paper, &mut described)
-                .await?;
+            let review = self.review_paper(caller, &history, paper, cache).await?;
             if !review.changes.is_empty() {
                 return Ok(Some(Task::revise_papers()));
             }
         }
 
-        let Some(contract) = car.trade.terms.contract else {
-            return Ok(None);
-        };
-        let is_due = self
-            .is_sales_contract_due(caller, &car.case, contract, &mut described)
-            .await?;
-        Ok(is_due.then(Task::revise_sales_contract))
+        self.find_contract_task(caller, car, cache).await
     }
 
     /// Reviews papers of the register, in order.
@@ -118,7 +121,7 @@ impl Papers {
             let history = self.read_issue_history(&caller.tenant, &cases).await?;
             let paper = history.find_paper(listed.id()).unwrap_or(listed);
             views.push(
-                self.review_paper(caller, &history, paper, &mut CarsForPapers::new())
+                self.review_paper(caller, &history, paper, &mut DraftCache::default())
                     .await?,
             );
         }

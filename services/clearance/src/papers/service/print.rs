@@ -8,6 +8,7 @@ use tongguan_rpc::{Violation, run_blocking, violation};
 use tongguan_vocabulary::FieldFault;
 use tracing::instrument;
 
+use super::cars::CarsForPapers;
 use super::copies::{PaperToWrite, ensure_format_is_offered};
 use super::{PaperSelection, Papers, SelectedCases};
 use crate::error::Error;
@@ -100,18 +101,13 @@ impl Papers {
             prefers_issued: request.mode == PrintMode::NeverIssue,
         };
 
-        let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
         let only_kind = match request.target {
             PrintTarget::Paper { kind, .. } => Some(kind),
             PrintTarget::Archive => None,
         };
-        match only_kind {
-            None | Some(Kind::ConformityDeclaration) => {
-                self.add_rule_checks_and_findings(tenant, &mut cars).await?;
-            }
-            Some(Kind::SalesContract) => self.add_findings(tenant, &mut cars).await?,
-            Some(_) => {}
-        }
+        let mut cars = CarsForPapers::new();
+        self.load_cars(&chosen.caller, only_kind, &ids, &mut cars)
+            .await?;
         let consignment = self
             .build_consignment(tenant, only_kind, &cars, &ids, chosen.batch.as_ref())
             .await?;

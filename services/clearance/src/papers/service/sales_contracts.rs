@@ -2,20 +2,24 @@
 //! its contract, and only the exporter revises it, because the buyer must sign again.
 
 use std::collections::BTreeSet;
+use std::collections::btree_map::Entry;
 
 use tongguan_access::Caller;
 use tongguan_papers::{MAX_CARS_ON_CONTRACT, Values};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use super::cars::{CarForPapers, CarsForPapers};
-use super::{Papers, SelectedCases};
+use super::Papers;
+use super::cars::CarForPapers;
+use super::drafts::DraftCache;
 use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;
 use crate::papers::domain::values::collect_contract_values;
+use crate::trade::domain::tasks::Task;
 use crate::trade::service::MAX_CARS;
+use crate::trade::service::views::CarView;
 use crate::trade::store::clauses::ClauseOwner;
 
 impl Papers {
@@ -60,12 +64,16 @@ impl Papers {
         &self,
         tenant: &Tenant,
         print: &PrintedPaper,
+        cache: &mut DraftCache,
     ) -> Result<Option<Vec<Uuid>>, Error> {
         let Some(contract) = print.contract else {
             return Ok(None);
         };
-        let ids = self.list_sold_cars(tenant, contract).await?;
-        Ok((!ids.is_empty()).then_some(ids))
+        let ids = match cache.sold_cars.entry(contract) {
+            Entry::Occupied(cached) => cached.into_mut(),
+            Entry::Vacant(entry) => entry.insert(self.list_sold_cars(tenant, contract).await?),
+        };
+        Ok((!ids.is_empty()).then(|| ids.clone()))
     }
 
     /// The prints of these cases, and all sales contracts of their contract.
@@ -120,48 +128,33 @@ impl Papers {
         ))
     }
 
-    /// Takes the scans of earlier revisions off the cars whose licence is not applied for, so that
-    /// none goes on with a contract that `latest` replaces.
-    pub(super) async fn remove_replaced_scans(
-        &self,
-        chosen: &SelectedCases,
-        latest: &PrintedPaper,
-    ) -> Result<(), Error> {
-        for case in &chosen.cases {
-            if let Some(scan) = latest.find_replaced_scan(case) {
-                self.trade
-                    .remove_document(&chosen.caller, case.id, scan.id)
-                    .await?;
-            }
-        }
-        Ok(())
-    }
-
-    /// True if this car's contract was issued, and no longer says what is on record, or the car has
-    /// the scan of an earlier revision. An agent is not told,
-    /// because it cannot revise the contract.
-    pub(super) async fn is_sales_contract_due(
+    /// The task to revise this car's issued contract, if it no longer says what is on record, or to
+    /// have its revision signed. An agent gets none, because it can do neither.
+    pub(super) async fn find_contract_task(
         &self,
         caller: &Caller,
-        case: &Case,
-        contract: Uuid,
-        cars: &mut CarsForPapers,
-    ) -> Result<bool, Error> {
-        if !caller.can_see_party(&case.exporter.code) {
-            return Ok(false);
-        }
+        car: &CarView,
+        cache: &mut DraftCache,
+    ) -> Result<Option<Task>, Error> {
+        let case = &car.case;
+        let contract = car.trade.terms.contract;
+        let Some(contract) = contract.filter(|_| caller.can_see_party(&case.exporter.code)) else {
+            return Ok(None);
+        };
         let history = self
             .read_contract_history(&caller.tenant, contract, &[])
             .await?;
         let Some(paper) = history.find_sales_contract(contract) else {
-            return Ok(false);
+            return Ok(None);
         };
 
-        if paper.latest.find_replaced_scan(case).is_some() {
-            return Ok(true);
-        }
-
-        let review = self.review_paper(caller, &history, paper, cars).await?;
-        Ok(!review.changes.is_empty() && review.remaining_cars.contains(&case.id))
+        let replaced = self
+            .find_replaced_scans(caller, &[case], &paper.latest)
+            .await?;
+        let is_due = !replaced.is_empty() || {
+            let review = self.review_paper(caller, &history, paper, cache).await?;
+            !review.changes.is_empty() && review.remaining_cars.contains(&case.id)
+        };
+        Ok(is_due.then(Task::revise_sales_contract))
     }
 }

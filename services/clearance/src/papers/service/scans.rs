@@ -1,6 +1,6 @@
 //! Takes back the sealed scan of a printed paper, and opens it again.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_access::Caller;
 use tongguan_files::media::FileContent;
@@ -9,15 +9,18 @@ use tongguan_vocabulary::FieldFault;
 use tracing::instrument;
 use uuid::Uuid;
 
-use super::cars::CarsForPapers;
+use super::drafts::DraftCache;
 use super::issued::OpenedPrint;
 use super::list::PrintView;
 use super::{Papers, SelectedCases};
+use crate::cases::domain::Case;
 use crate::cases::domain::document::ServiceOutlet;
 use crate::cases::service::document_files::OpenedFile;
 use crate::cases::store::document_files::content_to_column;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
+use crate::papers::domain::history::IssueHistory;
+use crate::papers::domain::scans::PrintState;
 use crate::trade::domain::scan::{ScannedFile, is_same_document};
 
 /// Most changes that a refusal names. `ListPapers` names all.
@@ -68,7 +71,7 @@ impl Papers {
         }
 
         let changes = self
-            .find_changes_since_print(caller, print, &history, &mut CarsForPapers::new())
+            .find_changes_since_print(caller, print, &history, &mut DraftCache::default())
             .await?;
         // A finding reaches every reader without the paper, so it only marks the print as outdated.
         // A contract is different: the buyer signs for the findings that it names.
@@ -84,6 +87,10 @@ impl Papers {
             return Err(Error::PaperOutdated { problems });
         }
 
+        let cases = Vec::from_iter(&chosen.cases);
+        let replaced_scans = self
+            .find_replaced_scans(&chosen.caller, &cases, print)
+            .await?;
         let mut case_ids = Vec::new();
         for case in &chosen.cases {
             let Some(document) = print.scan_to_document(case, &file, &outlets) else {
@@ -92,12 +99,12 @@ impl Papers {
             let is_attached = case
                 .current_documents()
                 .any(|attached| is_same_document(attached, &document));
-            let replaced = print
-                .find_replaced_scan(case)
+            let replaced = replaced_scans
+                .get(&case.id)
                 .filter(|_| !case.can_be_submitted());
             if let Some(scan) = replaced {
                 self.trade
-                    .remove_document(&chosen.caller, case.id, scan.id)
+                    .remove_document(&chosen.caller, case.id, *scan)
                     .await?;
             }
 
@@ -110,8 +117,11 @@ impl Papers {
                         .is_in_returned_batch(&chosen.caller, case)
                         .await?;
             if !is_attached && takes_document {
-                // The removal may have taken the case out of its batch.
-                let case = &self.trade.read_car(tenant, case.id).await?.case;
+                // The removal has taken the case out of its batch.
+                let case = match replaced {
+                    Some(_) => &self.trade.read_car(tenant, case.id).await?.case,
+                    None => case,
+                };
                 self.trade
                     .replace_document(&chosen.caller, case, document)
                     .await?;
@@ -141,6 +151,78 @@ impl Papers {
             print: PrintView { stored, changes },
             case_ids,
         })
+    }
+
+    /// The documents that a scan of `print` must replace, by the ids of their cases: the scans of
+    /// other issues of a contract, and of void or replaced papers. An application keeps its documents.
+    pub(super) async fn find_replaced_scans(
+        &self,
+        caller: &Caller,
+        cases: &[&Case],
+        print: &PrintedPaper,
+    ) -> Result<BTreeMap<Uuid, Uuid>, Error> {
+        let mut replaced = BTreeMap::new();
+        let Some(kind) = Kind::from_name(&print.kind) else {
+            return Ok(replaced);
+        };
+        let attached = self
+            .store
+            .read_attached_prints(&caller.tenant, cases, &[kind])
+            .await?;
+
+        for case in cases {
+            let Some((document, signed)) = attached.find(case, kind) else {
+                continue;
+            };
+            let may_change = case.can_be_submitted() || case.awaits_application();
+            if !may_change || signed.stored.print.number == print.number {
+                continue;
+            }
+
+            // Only a new contract takes a car out of a returned batch.
+            if print.contract.is_some()
+                || signed.state != PrintState::Live
+                    && !self.trade.is_in_returned_batch(caller, case).await?
+            {
+                replaced.insert(case.id, document.id);
+            }
+        }
+        Ok(replaced)
+    }
+
+    /// Takes the scans of a contract's earlier issues off the cars whose licence is not applied for.
+    pub(super) async fn remove_replaced_scans(
+        &self,
+        chosen: &SelectedCases,
+        latest: &PrintedPaper,
+    ) -> Result<(), Error> {
+        if latest.contract.is_none() {
+            return Ok(());
+        }
+        let (caller, cases) = (&chosen.caller, Vec::from_iter(&chosen.cases));
+        for (case_id, scan) in self.find_replaced_scans(caller, &cases, latest).await? {
+            self.trade.remove_document(caller, case_id, scan).await?;
+        }
+        Ok(())
+    }
+
+    /// Tells the worker that one of these papers was voided or revised, so that lists and events
+    /// show at once which cars are held.
+    pub(super) async fn judge_signed_cars_again(&self, caller: &Caller, history: &IssueHistory) {
+        let signed: BTreeSet<Uuid> = history
+            .papers
+            .iter()
+            .flat_map(|paper| &paper.prints)
+            .filter(|stored| stored.scan_sha256.is_some())
+            .flat_map(|stored| history.cases_of(&stored.print))
+            .collect();
+        let vins = history
+            .cars
+            .cases()
+            .filter(|case| signed.contains(&case.id))
+            .map(|case| case.vin)
+            .collect();
+        self.judge.request_reevaluation(&caller.tenant, vins).await;
     }
 
     /// Returns the scan of a print to somebody who may open the files of its cases.

@@ -1,6 +1,6 @@
 //! Answers the questions of `cases` about companies, contracts and scanned papers.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -11,8 +11,11 @@ use uuid::Uuid;
 use super::PaperStore;
 use crate::cases::domain::Case;
 use crate::cases::domain::admitted_bars::list_admitted_bars;
+use crate::cases::domain::own_records::ObsoleteScan;
 use crate::cases::store::CaseStore;
 use crate::cases::store::sale_records::{CurrentTerms, SaleRecords};
+use crate::licences::store::LicenceStore;
+use crate::papers::domain::scans::REVISABLE_KINDS;
 use crate::trade::domain::Company;
 use crate::trade::store::TradeStore;
 
@@ -20,6 +23,7 @@ use crate::trade::store::TradeStore;
 pub(crate) struct StoredSales {
     trade: TradeStore,
     papers: PaperStore,
+    licences: LicenceStore,
 }
 
 impl StoredSales {
@@ -27,6 +31,7 @@ impl StoredSales {
         Self {
             trade: TradeStore::new(case_store),
             papers: PaperStore::new(case_store),
+            licences: LicenceStore::new(case_store),
         }
     }
 
@@ -47,6 +52,8 @@ impl StoredSales {
             .find_contracts_of_cases(tenant, &licensed)
             .await?;
 
+        let mut obsolete_scans = self.find_new_obsolete_scans(tenant, cases).await?;
+
         let to_terms = |case: &&Case| {
             let company = companies
                 .get(&case.exporter.code)
@@ -54,9 +61,52 @@ impl StoredSales {
             CurrentTerms {
                 admitted_bars: list_admitted_bars(company.iter().chain([&case.declared])),
                 contract: contracts.get(&case.id).map(Into::into).unwrap_or_default(),
+                obsolete_scans: obsolete_scans
+                    .remove(&case.id)
+                    .unwrap_or_else(|| case.obsolete_scans.clone()),
             }
         };
         Ok(cases.iter().map(to_terms).collect())
+    }
+
+    /// Today's obsolete scans of the cases that have stored others, and were never applied for.
+    async fn find_new_obsolete_scans(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<BTreeMap<Uuid, Vec<ObsoleteScan>>> {
+        let before_application: Vec<&Case> = cases
+            .iter()
+            .copied()
+            .filter(|case| case.applied_on.is_none() && case.licence.is_none())
+            .collect();
+        let attached = self
+            .papers
+            .read_attached_prints(tenant, &before_application, &REVISABLE_KINDS)
+            .await?;
+
+        let mut is_returned = BTreeMap::new();
+        let mut changed = BTreeMap::new();
+        for case in before_application {
+            let scans = attached.list_obsolete_scans(case);
+            if scans == case.obsolete_scans {
+                continue;
+            }
+            if let Some(id) = case
+                .batch
+                .filter(|id| !is_returned.contains_key(&Some(*id)))
+            {
+                let batch = self.licences.find_batch(tenant, id).await?;
+                is_returned.insert(
+                    case.batch,
+                    batch.is_some_and(|batch| batch.returned.is_some()),
+                );
+            }
+            if is_returned.get(&case.batch) != Some(&true) {
+                changed.insert(case.id, scans);
+            }
+        }
+        Ok(changed)
     }
 }
 
@@ -76,7 +126,7 @@ impl SaleRecords for StoredSales {
     ) -> BoxFuture<'a, Result<BTreeSet<String>>> {
         async move {
             let scans = self.papers.find_scans(tenant, hashes).await?;
-            Ok(scans.into_iter().map(|scan| scan.sha256).collect())
+            Ok(scans.into_keys().collect())
         }
         .boxed()
     }

@@ -86,6 +86,8 @@ pub(crate) struct SaleView {
     pub(crate) current_case: Option<Uuid>,
     pub(crate) invoice_numbers: Vec<String>,
     pub(crate) revision_task: Option<Task>,
+    /// The signed papers that no longer match the sale.
+    pub(crate) warnings: Vec<SaleWarning>,
 }
 
 /// What was read about one car before its rules are evaluated.

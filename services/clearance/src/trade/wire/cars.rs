@@ -192,6 +192,7 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
     warnings.extend(encode_sale_warnings(
         view.trade.warn_of_changes_after_licence(case.vin),
     ));
+    warnings.extend(encode_sale_warnings(view.sale.warnings));
 
     let sale = view.trade.terms_of_sale();
     let terms = view.trade.terms;

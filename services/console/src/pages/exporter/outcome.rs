@@ -282,7 +282,7 @@ fn describe_success(action: &str, count: usize, language: Language) -> String {
 }
 
 /// The page that says that something was saved, and what to know about it.
-pub(super) fn render_warnings(
+pub(in crate::pages) fn render_warnings(
     context: &PageContext,
     summary: &str,
     warnings: &[LicenceBatchWarning],

@@ -8,13 +8,16 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_vocabulary::ViolationKind;
 
-use super::batches::{awaits_licence, batch_title, first_vin, identify_submission, list_warnings};
+use super::batches::{
+    awaits_licence, batch_title, first_vin, identify_submission, list_warnings, translate_warnings,
+};
 use super::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
 use super::with_success_notice;
 use crate::address::{self, Url};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, Shape};
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::exporter::outcome::render_warnings;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
@@ -200,6 +203,7 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
     }
 
     let mut refusals = Vec::new();
+    let mut warnings = Vec::new();
     for batch in &numbered {
         let licence = ReportLicenceRequest {
             licence_number: form.value(&licence_number_field_name(batch)).to_owned(),
@@ -208,14 +212,23 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
         };
 
         match send_licence(&context, waiting.recorder, batch, licence).await {
-            Ok(()) => waiting
-                .batches
-                .retain(|other| other.batch_id != batch.batch_id),
+            Ok(licensed) => {
+                waiting
+                    .batches
+                    .retain(|other| other.batch_id != batch.batch_id);
+                warnings.extend(licensed.warnings);
+            }
             Err(error) => refusals.push((licence_number_field_name(batch), error.into_refusal()?)),
         }
     }
 
     let count = numbered.len() - refusals.len();
+    // The page of the batch shows the others.
+    warnings.retain(|warning| warning.code.starts_with("SIGNED_PAPER"));
+    if refusals.is_empty() && !warnings.is_empty() {
+        let summary = text!(language, "shipping-done-licences", count = count);
+        return Ok(render_warnings(&context, &summary, &warnings));
+    }
     if refusals.is_empty() {
         let page: Url = if context.user.has_scope("clearance.submit") {
             address::Certificates.into()
@@ -231,6 +244,8 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
     for (field, refusal) in refusals {
         form.show_refusal_at(&field, refusal);
     }
+    form.notices
+        .extend(translate_warnings(&warnings, &context.request.locale()));
 
     let notice = match count {
         0 => String::new(),
@@ -245,15 +260,14 @@ async fn send_licence(
     recorder: LicenceRecorder,
     batch: &LicenceBatch,
     licence: ReportLicenceRequest,
-) -> Result<(), ApiError> {
+) -> Result<LicenceBatch, ApiError> {
     let batch_id = batch.batch_id.clone();
     if recorder != LicenceRecorder::Officer {
         let report = ReportLicenceRequest {
             batch_id,
             ..licence
         };
-        context.post_idempotent_change(&report).await?;
-        return Ok(());
+        return context.post_idempotent_change(&report).await;
     }
 
     let record = RecordLicenceRequest {
@@ -269,6 +283,5 @@ async fn send_licence(
             .filter(|_| batch.state() == State::Submitted),
         ..Default::default()
     };
-    context.post_idempotent_change(&record).await?;
-    Ok(())
+    context.post_idempotent_change(&record).await
 }

@@ -38,6 +38,7 @@ impl Case {
             is_self_settled: _,
             compliance: _,
             admitted_bars: _,
+            obsolete_scans: _,
             provenance: _,
             // Officers' answers and agents' mandates hold for one case. A proposed refusal is also a stop order, which follows the car.
             override_proposal: _,

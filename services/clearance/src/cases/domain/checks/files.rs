@@ -1,4 +1,5 @@
-//! Checks that the file of a document can be that document: it is not blank, and not another issuer's paper.
+//! Checks that the file of a document can be that document: it is not blank, not another issuer's paper, and not the scan
+//! of a void or replaced one.
 
 use super::field::CaseValues;
 use super::{Explanation, SEES_CORRECTIONS_SINCE};
@@ -21,6 +22,30 @@ pub(super) fn find_blank_file(values: &CaseValues<'_>) -> Option<Explanation> {
         facts: vec![("document".to_owned(), blank.code.clone())],
         en: format!("the file of {} is blank", blank.code),
         zh: format!("{}的文件为空白", blank.code),
+    })
+}
+
+/// Reports the documents that are scans of void or replaced papers.
+pub(super) fn find_obsolete_scans(values: &CaseValues<'_>) -> Option<Explanation> {
+    let (mut facts, mut en, mut zh) = (Vec::new(), Vec::new(), Vec::new());
+    for scan in &values.case?.obsolete_scans {
+        let (code, number) = (&scan.code, &scan.print_number);
+        let (state, state_zh) = if scan.is_void {
+            ("void", "已作废")
+        } else {
+            ("replaced", "已被修订版取代")
+        };
+        facts.push((code.clone(), format!("{number} {state}")));
+        en.push(format!(
+            "the scan of {code} shows print {number}, which is {state}"
+        ));
+        zh.push(format!("{code}的扫描件为打印件{number}，该单证{state_zh}"));
+    }
+
+    (!facts.is_empty()).then(|| Explanation {
+        facts,
+        en: en.join("; "),
+        zh: zh.join("；"),
     })
 }
 

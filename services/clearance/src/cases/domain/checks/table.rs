@@ -31,6 +31,7 @@ pub(super) const BLANK_FILE: &str = "BLANK-FILE";
 pub(crate) const FINDING_ON_PAPER: &str = "FINDING-ON-PAPER";
 pub(super) const FINDING_TAKEN_BACK: &str = "FINDING-TAKEN-BACK";
 pub(crate) const INSPECTED_DAMAGE: &str = "INSPECTED-DAMAGE";
+pub(super) const OBSOLETE_SCAN: &str = "OBSOLETE-SCAN";
 pub(super) const ODOMETER_WENT_BACK: &str = "ODOMETER-WENT-BACK";
 pub(super) const ODOMETER_ROSE: &str = "ODOMETER-ROSE-TOO-FAST";
 pub(crate) const REPORT_TOO_OLD: &str = "REPORT-TOO-OLD";
@@ -120,6 +121,7 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     ConsistencyCheck { since: 3, ..check("EURO-STAGE-UNPROVEN", Doubtful, Custom(self_declared::find_euro_stage_above_registered), Remedy::Document(super::EMISSION_CERTIFICATE)) },
     ConsistencyCheck { since: 3, ..check("ONE-FILE-FOR-MANY", Doubtful, Custom(files::find_file_used_for_many_documents), Remedy::OwnFiles) },
     ConsistencyCheck { since: 5, ..check(BLANK_FILE, Doubtful, Custom(files::find_blank_file), Remedy::ReadableFile) },
+    ConsistencyCheck { since: 9, ..check(OBSOLETE_SCAN, Doubtful, Custom(files::find_obsolete_scans), Remedy::ValidPaper) },
     // The inspection.
     ConsistencyCheck { since: 7, ..check(INSPECTED_DAMAGE, Doubtful, Custom(find_inspected_damage), Remedy::Decision) },
     ConsistencyCheck { since: 7, ..check(REPORT_TOO_OLD, Doubtful, Custom(find_old_report), Remedy::Inspection) },

@@ -15,7 +15,7 @@ use crate::error::Error;
 
 impl Judge {
     /// Reads the records of one tenant's cases, in order. Asks no peer, and makes no query for a
-    /// single car.
+    /// single car. A case needs its documents until its licence is applied for.
     pub(crate) async fn read_own_records(
         &self,
         tenant: &Tenant,
@@ -47,6 +47,7 @@ impl Judge {
                 admitted_bars: terms.admitted_bars,
                 planned_trip: terms.contract.trip.filter(|trip| trip.differs_from(case)),
                 changed_buyer_facts,
+                obsolete_scans: terms.obsolete_scans,
                 blockers,
                 overridden_ban: find_ban_overridden_without_authority(case, tenant, &authorities),
                 stored_judgement: judgements.remove(&case.id),

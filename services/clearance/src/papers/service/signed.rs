@@ -1,0 +1,229 @@
+//! Compares signed papers with today's sale, for the clerk and for the licence officer.
+//!
+//! The result is never stored, so no change of a price, a buyer or a finding can forget it. It is no
+//! part of the judgement, because drafting is slow, and a declaration's draft asks the judge.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tongguan_access::Caller;
+use tongguan_papers::{Kind, Text};
+use tracing::instrument;
+use uuid::Uuid;
+
+use super::Papers;
+use super::drafts::DraftCache;
+use crate::cases::domain::Case;
+use crate::error::Error;
+use crate::licences::domain::Batch;
+use crate::papers::domain::changes::concerns_car;
+use crate::papers::domain::scans::SIGNED_KINDS;
+use crate::papers::domain::signed::{
+    Flaw, FlawedPaper, SignedPaper, are_terms_withdrawn, describe_flaws, list_signed_papers,
+    warn_of_unchecked_papers,
+};
+use crate::trade::domain::warning::SaleWarning;
+use crate::trade::service::application::Application;
+use crate::trade::service::views::CarView;
+
+impl Papers {
+    pub(super) async fn warn_of_signed_papers_of_car(
+        &self,
+        caller: &Caller,
+        car: &CarView,
+        cache: &mut DraftCache,
+    ) -> Vec<SaleWarning> {
+        let cache = car.unreachable.is_empty().then_some(cache);
+        let flawed = self.review_signed_papers(caller, &[&car.case], cache).await;
+        describe_review(flawed.as_deref(), |_| true)
+    }
+
+    /// Gives the application and each of its cars the warnings about signed papers.
+    pub(crate) async fn add_warnings_to_application(
+        &self,
+        caller: &Caller,
+        application: &mut Application,
+    ) {
+        let cases: Vec<&Case> = application.cars.iter().map(|car| &car.case).collect();
+        let mut cache = DraftCache::default();
+        let cache = application.unreachable.is_empty().then_some(&mut cache);
+        let flawed = self.review_signed_papers(caller, &cases, cache).await;
+
+        for car in &mut application.cars {
+            let id = car.case.id;
+            car.warnings
+                .extend(describe_review(flawed.as_deref(), |paper| {
+                    paper.case_id == id
+                }));
+        }
+    }
+
+    /// The warnings about the signed papers of a batch. Never fails, because the step to which they
+    /// belong is stored already.
+    pub(crate) async fn warn_of_signed_papers(
+        &self,
+        caller: &Caller,
+        batch: &Batch,
+    ) -> Vec<SaleWarning> {
+        let review = async {
+            let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+            let cases = self
+                .case_store
+                .find_cases_without_decisions(&caller.tenant, &ids)
+                .await?;
+            let in_batch = cases.iter().filter(|case| case.batch == Some(batch.id));
+            let mut cases = Vec::from_iter(in_batch);
+            cases.sort_by_key(|case| case.id);
+            self.review_signed_papers(caller, &cases, Some(&mut DraftCache::default()))
+                .await
+        };
+        describe_review(review.await.as_deref(), |_| true)
+    }
+
+    /// Finds the flaws of the signed papers on which these cars rest, until customs has cleared them.
+    /// An agent is told nothing, because the papers name the company's other cars and its buyer.
+    ///
+    /// `cache` is `None` if a service is known to be down, so that nobody waits for it again.
+    #[instrument(skip_all)]
+    async fn review_signed_papers(
+        &self,
+        caller: &Caller,
+        cases: &[&Case],
+        cache: Option<&mut DraftCache>,
+    ) -> Result<Vec<FlawedPaper>, Error> {
+        let tenant = &caller.tenant;
+        let cases: Vec<&Case> = cases
+            .iter()
+            .copied()
+            .filter(|case| !case.state.is_terminal() && !case.is_certificate_used)
+            .filter(|case| caller.can_see_party(&case.exporter.code))
+            .collect();
+        if cases.is_empty() {
+            return Ok(Vec::new());
+        }
+
+        let ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
+        let contracts = self
+            .trade
+            .store
+            .find_contracts_of_cases(tenant, &ids)
+            .await?;
+        let attached = self
+            .store
+            .read_attached_prints(tenant, &cases, &SIGNED_KINDS)
+            .await?;
+        let history = self
+            .read_prints_of_cars(tenant, &cases, BTreeSet::new(), None)
+            .await?;
+
+        let mut flawed = Vec::new();
+        for case in &cases {
+            let contract = contracts.get(&case.id);
+            if contract.is_some_and(|contract| are_terms_withdrawn(case, contract, &attached)) {
+                flawed.push(FlawedPaper::new(
+                    case,
+                    Kind::SalesContract,
+                    Flaw::TermsWithdrawn,
+                ));
+            }
+        }
+
+        let mut to_compare = Vec::new();
+        for paper in list_signed_papers(&cases, &attached, &history) {
+            let print = &paper.signed.stored.print;
+            match paper.find_flaw_of_state() {
+                Some(flaw) => flawed.push(paper.with_flaw(flaw)),
+                None if !print.is_erased && print.names_car(paper.case) => to_compare.push(paper),
+                None => {}
+            }
+        }
+
+        let outdated = match cache {
+            Some(cache) => self
+                .find_outdated_papers(caller, &to_compare, cache)
+                .await
+                .inspect_err(log_failed_review)
+                .ok(),
+            None => None,
+        };
+        let unchecked = to_compare
+            .iter()
+            .map(|paper| paper.with_flaw(Flaw::NotChecked));
+        flawed.extend(outdated.unwrap_or_else(|| unchecked.collect()));
+        Ok(flawed)
+    }
+
+    /// Compares each print with one draft, which has only the cars that rest on it here.
+    async fn find_outdated_papers(
+        &self,
+        caller: &Caller,
+        papers: &[SignedPaper<'_>],
+        cache: &mut DraftCache,
+    ) -> Result<Vec<FlawedPaper>, Error> {
+        let mut outdated = Vec::new();
+        for kind in SIGNED_KINDS {
+            let mut by_print: BTreeMap<&str, Vec<&SignedPaper<'_>>> = BTreeMap::new();
+            for paper in papers.iter().filter(|paper| paper.kind == kind) {
+                let number = &paper.signed.stored.print.number;
+                by_print.entry(number).or_default().push(paper);
+            }
+
+            // The cars of all prints are read together, because each may have a print of its own.
+            let all_ids: BTreeSet<Uuid> = by_print
+                .values()
+                .flatten()
+                .map(|paper| paper.case.id)
+                .collect();
+            self.load_cars(
+                caller,
+                Some(kind),
+                &Vec::from_iter(all_ids),
+                &mut cache.cars,
+            )
+            .await?;
+
+            for same_print in by_print.into_values() {
+                let ids: Vec<Uuid> = same_print.iter().map(|paper| paper.case.id).collect();
+                let draft = match cache.find_contract_with(&ids) {
+                    Some(draft) if kind == Kind::SalesContract => draft,
+                    _ => {
+                        self.draft_for_cases(caller, kind, &ids, None, cache)
+                            .await?
+                    }
+                };
+                let print = &same_print[0].signed.stored.print;
+                let changes = print.find_changes_since_signature(&draft);
+
+                for paper in same_print {
+                    // Labels only: a licence officer need not read the next buyer's name.
+                    let mut labels: Vec<Text> = Vec::new();
+                    for change in &changes {
+                        if concerns_car(change, paper.case) && !labels.contains(&change.label) {
+                            labels.push(change.label.clone());
+                        }
+                    }
+                    if !labels.is_empty() {
+                        outdated.push(paper.with_flaw(Flaw::Outdated(labels)));
+                    }
+                }
+            }
+        }
+        Ok(outdated)
+    }
+}
+
+fn describe_review(
+    review: Result<&[FlawedPaper], &Error>,
+    is_selected: impl Fn(&&FlawedPaper) -> bool,
+) -> Vec<SaleWarning> {
+    match review {
+        Ok(flawed) => describe_flaws(flawed.iter().filter(is_selected)),
+        Err(error) => {
+            log_failed_review(error);
+            vec![warn_of_unchecked_papers()]
+        }
+    }
+}
+
+fn log_failed_review(error: &Error) {
+    tracing::warn!(%error, "signed papers could not be compared with their sales");
+}
