@@ -125,6 +125,10 @@ impl BackupSchedule {
     }
 
     async fn is_copy_due_before_migration(&self) -> bool {
+        if !self.is_any_migration_pending().await {
+            return false;
+        }
+
         let copies = BackupFolder::new(&self.settings).list_own(Occasion::BeforeMigration);
         let copies_of_today = copies.iter().filter(|copy| {
             day_in_china(copy.made_at) == self.clock.today_in_china()
@@ -137,7 +141,10 @@ impl BackupSchedule {
             );
             return false;
         }
+        true
+    }
 
+    async fn is_any_migration_pending(&self) -> bool {
         for role in Role::ALL {
             if self.needs_migration(role).await {
                 return true;
