@@ -18,7 +18,7 @@ use crate::cases::rpc::{document_files, watch};
 use crate::cases::service::callers::RecordId;
 use crate::cases::service::findings::Disclosure;
 use crate::certificates::rpc::verification;
-use crate::papers::rpc::encode_reviewed_batch;
+use crate::papers::wire::encode_reviewed_batch;
 use crate::services::Services;
 use crate::trade::wire::application::encode_application;
 use crate::trade::wire::scan_comparison::decode_match_request;
@@ -265,11 +265,11 @@ methods! {
         };
         submit_licence_batch(pb::SubmitLicenceBatchRequest) -> pb::LicenceBatch => {
             let batch = services.licences.submit_batch(caller, licences::wire::decode_submit_batch(request)?).await?;
-            encode_reviewed_batch(&services.papers, caller, batch).await
+            encode_reviewed_batch(services.papers.review_batch(caller, batch).await, &services.licences.clock)
         };
         record_licence(pb::RecordLicenceRequest) changes Batch(batch_id) -> pb::LicenceBatch => {
             let batch = services.licences.record_licence(caller, licences::wire::decode_record_licence(request)?).await?;
-            encode_reviewed_batch(&services.papers, caller, batch).await
+            encode_reviewed_batch(services.papers.review_batch(caller, batch).await, &services.licences.clock)
         };
         cancel_licence_batch(pb::CancelLicenceBatchRequest) -> pb::LicenceBatch => {
             let step = licences::wire::decode_batch_step(request.request_id, &request.batch_id, &request.reason)?;
@@ -288,7 +288,7 @@ methods! {
         };
         get_licence_batch(pb::GetLicenceBatchRequest) of Batch(batch_id) -> pb::LicenceBatch => {
             let batch = services.licences.get_visible_part_of_batch(caller, decode_id("batch_id", &request.batch_id)?).await?;
-            encode_reviewed_batch(&services.papers, caller, batch).await
+            encode_reviewed_batch(services.papers.review_batch(caller, batch).await, &services.licences.clock)
         };
         record_exporter_standing(pb::RecordExporterStandingRequest) -> pb::ExporterStanding =>
             services.cases.record_compliance_status(caller, cases::wire::decode_compliance_request(request)?).await?;

@@ -3,9 +3,8 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use tracing::span::{Attributes, Id};
-use tracing_subscriber::Layer;
-use tracing_subscriber::layer::{Context, SubscriberExt as _};
+use tracing::span::{Attributes, Id, Record};
+use tracing::{Event, Metadata};
 
 use super::office::Office;
 use super::{TempFolder, own_installation};
@@ -20,20 +19,31 @@ impl DraftCounter {
     }
 }
 
-impl<S: tracing::Subscriber> Layer<S> for DraftCounter {
-    fn on_new_span(&self, span: &Attributes<'_>, _: &Id, _: Context<'_, S>) {
-        if span.metadata().name() == "draft_paper" {
+// A `Registry` cannot serve one thread only, because the threads of SQLite close its spans.
+impl tracing::Subscriber for DraftCounter {
+    fn enabled(&self, metadata: &Metadata<'_>) -> bool {
+        metadata.name() == "draft_paper"
+    }
+
+    fn new_span(&self, span: &Attributes<'_>) -> Id {
+        if self.enabled(span.metadata()) {
             self.0.fetch_add(1, Ordering::Relaxed);
         }
+        Id::from_u64(1)
     }
+
+    fn record(&self, _: &Id, _: &Record<'_>) {}
+    fn record_follows_from(&self, _: &Id, _: &Id) {}
+    fn event(&self, _: &Event<'_>) {}
+    fn enter(&self, _: &Id) {}
+    fn exit(&self, _: &Id) {}
 }
 
 // The server runs on the test's own thread, so the counter sees its spans and no others.
 #[tokio::test]
 async fn car_and_list_of_papers_draft_a_contract_with_several_prints_once() {
     let drafts = DraftCounter::default();
-    let _guard =
-        tracing::subscriber::set_default(tracing_subscriber::registry().with(drafts.clone()));
+    let _guard = tracing::subscriber::set_default(drafts.clone());
     let folder = TempFolder::fresh();
     let office = Office::open_for_contracts(own_installation(&folder)).await;
     let [first, second, _] = office.prepare_cars().await;

@@ -9,6 +9,7 @@ use tongguan_access::Role;
 use tongguan_certificate::Digest;
 use tongguan_vocabulary::Vin;
 
+use super::yard::eventually;
 use crate::test_server::{CALL_TIMEOUT, TestServer};
 
 pub(super) const EXPORTER: &str = "91654004MA8TGD002K";
@@ -235,6 +236,17 @@ impl Office {
 
     /// Waits until a field of the car has this value, which a background task sets.
     pub(super) async fn wait_for(&self, id: &str, field: &str, value: &str) -> Value {
+        // `GetCar` finds a suspension by itself. Only a list shows that the worker has found it.
+        if value == "STATE_SUSPENDED" {
+            let path = format!("/v1/cars?caseIds={id}");
+            eventually(async || {
+                let listed = self.get(&path).await["cars"][0].take();
+                (listed[field] == value)
+                    .then_some(())
+                    .ok_or(listed.to_string())
+            })
+            .await;
+        }
         self.wait_until(id, |car| car[field] == value).await
     }
 

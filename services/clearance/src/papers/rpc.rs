@@ -3,19 +3,15 @@
 use std::sync::Arc;
 
 use futures::{StreamExt as _, stream};
-use tongguan_access::Caller;
 use tongguan_access::caller;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_papers_server::ExportPapers;
 use tonic::{Request, Response};
 
 use crate::cases::wire::document_files::encode_chunks;
-use crate::licences::domain::Batch;
-use crate::licences::wire::encode_batch;
 use crate::papers::service::Papers;
 use crate::papers::wire::{self, issued};
 use crate::rpc::{ResponseStream, RpcResult};
-use crate::trade::wire::cars::encode_sale_warnings;
 use crate::trade::wire::decode_page;
 
 /// The gRPC server of `ExportPapers`.
@@ -168,16 +164,4 @@ impl ExportPapers for PapersHandlers {
             .await?;
         Ok(Response::new(wire::encode_proposals(proposals)))
     }
-}
-
-/// Encodes a batch with the warnings about the signed papers of its cars.
-pub(crate) async fn encode_reviewed_batch(
-    papers: &Papers,
-    caller: &Caller,
-    batch: Batch,
-) -> pb::LicenceBatch {
-    let warnings = Box::pin(papers.warn_of_signed_papers(caller, &batch)).await;
-    let mut message = encode_batch(batch, &papers.clock);
-    message.warnings.extend(encode_sale_warnings(warnings));
-    message
 }

@@ -13,7 +13,7 @@ pub(crate) mod print;
 mod records;
 mod sales_contracts;
 pub(crate) mod scans;
-mod signed;
+pub(crate) mod signed;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

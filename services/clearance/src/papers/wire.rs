@@ -9,16 +9,19 @@ use tongguan_papers::{
     SecondLanguage, Source, Text, ValueDefinition,
 };
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::{FieldFault, Vin};
+use tongguan_vocabulary::{Clock, FieldFault, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::document::ServiceOutlet;
 use crate::cases::wire::document_files::decode_hash;
+use crate::licences::wire::encode_batch;
 use crate::papers::service::PaperSelection;
 use crate::papers::service::codes::{CommodityCodeProposals, CommodityCodeQuery};
 use crate::papers::service::list::{EditableValueView, PaperList, PaperView, PrintView};
 use crate::papers::service::print::{PaperFile, PrintMode, PrintRequest, PrintTarget};
 use crate::papers::service::scans::{AttachedScan, PaperScan};
+use crate::papers::service::signed::ReviewedBatch;
+use crate::trade::wire::cars::encode_sale_warnings;
 use crate::wire::{decode_uuid, encode_day};
 
 const MAX_CASES: usize = 100;
@@ -233,6 +236,14 @@ fn decode_selection_or_contract(
         || FieldFault::contradictory("must be empty if batch_id or case_ids is given"),
     );
     PaperSelection::Contract(decode_uuid(violations, "contract_id", contract_id))
+}
+
+pub(crate) fn encode_reviewed_batch(reviewed: ReviewedBatch, clock: &Clock) -> pb::LicenceBatch {
+    let mut message = encode_batch(reviewed.batch, clock);
+    message
+        .warnings
+        .extend(encode_sale_warnings(reviewed.warnings));
+    message
 }
 
 /// A contract selects cars only for its sales contract, which takes no other selection.

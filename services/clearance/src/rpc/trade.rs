@@ -17,8 +17,8 @@ use crate::buyer_links::{rpc as buyer_links, wire as link_wire};
 use crate::cases::service::callers::RecordId;
 use crate::error::Error;
 use crate::licences::wire::encode_batch;
-use crate::papers::rpc::encode_reviewed_batch;
 use crate::papers::service::Papers;
+use crate::papers::wire::encode_reviewed_batch;
 use crate::rpc::RpcResult;
 use crate::rpc::repeats::{RepeatableWrite, RunningWrites};
 use crate::sales::service::Sales;
@@ -479,9 +479,11 @@ impl ExportTrade for TradeHandlers {
         let report = requests::decode_licence_report(request.into_inner())?;
 
         let batch = self.service.report_licence(&caller, report).await?;
-        Ok(Response::new(
-            encode_reviewed_batch(&self.papers, &caller, batch).await,
-        ))
+        let reviewed = self.papers.review_batch(&caller, batch).await;
+        Ok(Response::new(encode_reviewed_batch(
+            reviewed,
+            &self.service.clock,
+        )))
     }
 
     async fn batch_report_exits(

@@ -25,6 +25,12 @@ use crate::trade::domain::warning::SaleWarning;
 use crate::trade::service::application::Application;
 use crate::trade::service::views::CarView;
 
+/// A batch with the warnings about the signed papers of its cars.
+pub(crate) struct ReviewedBatch {
+    pub(crate) batch: Batch,
+    pub(crate) warnings: Vec<SaleWarning>,
+}
+
 impl Papers {
     pub(super) async fn warn_of_signed_papers_of_car(
         &self,
@@ -57,13 +63,8 @@ impl Papers {
         }
     }
 
-    /// The warnings about the signed papers of a batch. Never fails, because the step to which they
-    /// belong is stored already.
-    pub(crate) async fn warn_of_signed_papers(
-        &self,
-        caller: &Caller,
-        batch: &Batch,
-    ) -> Vec<SaleWarning> {
+    /// Never fails, because the step that has changed the batch is stored already.
+    pub(crate) async fn review_batch(&self, caller: &Caller, batch: Batch) -> ReviewedBatch {
         let review = async {
             let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
             let cases = self
@@ -76,7 +77,8 @@ impl Papers {
             self.review_signed_papers(caller, &cases, Some(&mut DraftCache::default()))
                 .await
         };
-        describe_review(review.await.as_deref(), |_| true)
+        let warnings = describe_review(Box::pin(review).await.as_deref(), |_| true);
+        ReviewedBatch { batch, warnings }
     }
 
     /// Finds the flaws of the signed papers on which these cars rest, until customs has cleared them.
