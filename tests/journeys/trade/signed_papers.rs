@@ -18,6 +18,10 @@ on_own_installation!(
     void_paper_is_known_by_an_earlier_scan_under_another_name,
     flood_after_the_signed_declaration_warns_the_officer,
     withdrawn_after_sales_terms_warn_clerk_and_officer,
+    contract_that_was_signed_for_other_cars_warns,
+    file_that_was_not_sent_to_its_print_warns_after_a_change,
+    invoice_that_only_lost_a_car_warns_and_one_with_a_new_price_holds,
+    car_that_joins_a_returned_batch_is_held_for_a_void_contract,
 );
 
 pub(super) const OBSOLETE_SCAN: &str = "CHECK-OBSOLETE-SCAN";
@@ -66,6 +70,17 @@ impl Office {
         let application = self.get_as(OFFICER, &path).await;
         assert!(application["cars"].is_array(), "{application}");
         items(&application["cars"]).to_vec()
+    }
+
+    /// Reads only the stored case, so the worker must find the reason by itself.
+    async fn wait_until_reopened(&self, id: &str) {
+        eventually(async || {
+            let case = self.get(&format!("/v1/cases/{id}")).await;
+            (case["state"] == "CASE_STATE_NEEDS_INFORMATION")
+                .then_some(())
+                .ok_or(case.to_string())
+        })
+        .await;
     }
 
     /// Submits a car, and returns it when it waits for an officer because of a scan.
@@ -152,6 +167,10 @@ async fn renewed_car_is_not_certified_on_a_replaced_contract(settings: Settings)
     let renewed = text(&office.post("/v1/cars:batchRenew", renewal).await["results"][0]["caseId"]);
 
     let held = office.submit_and_expect_hold(&renewed).await;
+    assert!(
+        text(&held["warnings"][0]["text"]).contains("once more"),
+        "{held:#}"
+    );
     assert_eq!(
         held["revisionTask"]["action"],
         "TASK_ACTION_REVISE_SALES_CONTRACT"
@@ -174,13 +193,7 @@ async fn void_contract_sends_a_ready_car_to_an_officer(settings: Settings) {
     let path = format!("/v1/licenceBatches/{batch}:submit");
     let refusal = office.post_as(CLERK, &path, json!({})).await;
     assert_eq!(super::refusal_of(&refusal), "BATCH_RULE");
-    eventually(async || {
-        let case = office.get(&format!("/v1/cases/{id}")).await;
-        (case["state"] == "CASE_STATE_NEEDS_INFORMATION")
-            .then_some(())
-            .ok_or(case.to_string())
-    })
-    .await;
+    office.wait_until_reopened(&id).await;
     office.submit_and_expect_hold(&id).await;
 
     // The officer's answer holds up to the certificate, and the next officer still reads of the scan.
@@ -249,6 +262,7 @@ async fn void_paper_is_known_by_an_earlier_scan_under_another_name(settings: Set
     // The company's own contract ends the hold.
     office.attach(&id, &["sales-contract"]).await;
     office.submit_and_batch(&id).await;
+    assert_eq!(warning_codes(&office.car(&id).await), NO_WARNING);
     office.server.stop().await;
 }
 
@@ -281,6 +295,17 @@ async fn flood_after_the_signed_declaration_warns_the_officer(settings: Settings
     let application = office.read_application(&batch).await;
     let warning = text(&application[0]["warnings"][0]["text"]);
     assert!(warning.contains("declaration of conformity"), "{warning}");
+
+    // The application keeps its documents, so its officer is told of the newer declaration.
+    office.sign("conformity-declaration", &id).await;
+    assert_eq!(
+        warning_codes(&office.read_application(&batch).await[0]),
+        ["SIGNED_PAPER_REPLACED"]
+    );
+    assert_eq!(
+        warning_codes(&office.report_licence(&batch, LICENCE).await),
+        NO_WARNING
+    );
     office.server.stop().await;
 }
 
@@ -306,6 +331,106 @@ async fn withdrawn_after_sales_terms_warn_clerk_and_officer(settings: Settings) 
     assert_eq!(
         warning_codes(&office.report_licence(&batch, LICENCE).await),
         NO_WARNING
+    );
+    office.server.stop().await;
+}
+
+async fn contract_that_was_signed_for_other_cars_warns(settings: Settings) {
+    let office = Office::open_for_contracts(settings).await;
+    let [_] = office.prepare_cars().await;
+    office.print_contract().await;
+    let sha256 = text(&office.send_signed_contract().await["print"]["scanSha256"]);
+    let added = office.prepare(&yard_car(2)).await;
+
+    let scan =
+        json!({ "sha256": sha256, "code": "sales-contract", "caseIds": [added], "sealed": true });
+    office
+        .post("/v1/cars:batchAttachScans", json!({ "scans": [scan] }))
+        .await;
+
+    let car = office.car(&added).await;
+    assert_eq!(warning_codes(&car), [OUTDATED]);
+    assert!(text(&car["warnings"][0]["text"]).contains("other cars"));
+    office.server.stop().await;
+}
+
+async fn file_that_was_not_sent_to_its_print_warns_after_a_change(settings: Settings) {
+    let office = Office::open_for_contracts(settings).await;
+    let [id] = office.prepare_cars().await;
+    office.print_contract().await;
+    office.server.clock.advance(time::Duration::HOUR);
+    office.attach(&id, &["sales-contract"]).await;
+    let batch = office.submit_and_batch(&id).await;
+    assert_eq!(warning_codes(&office.car(&id).await), NO_WARNING);
+
+    office.set_price(&id, "4000").await;
+    let car = office.car(&id).await;
+    assert_eq!(warning_codes(&car), [OUTDATED]);
+    assert!(text(&car["warnings"][0]["text"]).contains("may be outdated"));
+
+    // That the file shows the print is a guess, so it holds no car.
+    office.server.clock.advance(time::Duration::HOUR);
+    office.void_contract().await;
+    assert_eq!(
+        warning_codes(&office.apply(&batch).await),
+        ["SIGNED_PAPER_VOID"]
+    );
+    office.server.stop().await;
+}
+
+async fn invoice_that_only_lost_a_car_warns_and_one_with_a_new_price_holds(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let ids: [String; 3] = office.prepare_cars().await;
+    let [cancelled, first, second] = &ids;
+    let mut paper_ids = Vec::new();
+    for kind in ["invoice", "packing-list"] {
+        let issued = office
+            .post("/v1/papers:issue", json!({ "kind": kind, "caseIds": ids }))
+            .await;
+        office.send_scan_of_print(&text(&issued["paperId"])).await;
+        paper_ids.push(text(&issued["paperId"]));
+    }
+    let batch = office.submit_and_batch(first).await;
+    office.submit_and_batch(second).await;
+
+    assert_eq!(office.cancel_sale_as(CLERK, cancelled).await, Value::Null);
+    assert_eq!(
+        warning_codes(&office.apply(&batch).await),
+        ["SIGNED_PAPER_REPLACED"; 2]
+    );
+
+    office.set_price(second, "4000").await;
+    office
+        .post("/v1/papers:issue", json!({ "paperId": paper_ids[0] }))
+        .await;
+    office.wait_until_reopened(second).await;
+    office.submit_and_expect_hold(second).await;
+    office.server.stop().await;
+}
+
+async fn car_that_joins_a_returned_batch_is_held_for_a_void_contract(settings: Settings) {
+    let office = Office::open_for_contracts(settings).await;
+    let [applied, joining] = office.prepare_with_signed_contract().await;
+    let batch = office.submit_and_batch(&applied).await;
+    office.apply(&batch).await;
+    let path = format!("/v1/licenceBatches/{batch}");
+    let reason = json!({ "reason": "A page is missing." });
+    office
+        .post_as(OFFICER, &format!("{path}:return"), reason)
+        .await;
+    let cars = json!({ "caseIds": [joining] });
+    office.post("/v1/cars:batchSubmit", cars.clone()).await;
+    office
+        .wait_for(&joining, "caseState", "CASE_STATE_READY")
+        .await;
+    office.post(&format!("{path}:add"), cars).await;
+
+    office.void_contract().await;
+
+    office.wait_until_reopened(&joining).await;
+    assert_eq!(
+        office.car(&applied).await["nextStep"]["action"],
+        "TASK_ACTION_APPLY_FOR_LICENCE"
     );
     office.server.stop().await;
 }

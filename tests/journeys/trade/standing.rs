@@ -3,9 +3,12 @@
 use serde_json::{Value, json};
 use time::Duration;
 use tongguan::Settings;
+use tongguan_access::Role;
 
-use super::office::{CLERK, Office, march, refusal_of, task, text, today};
-use super::yard::{LICENCE, items, with_open_ended_report, yard_car};
+use super::office::{
+    CLERK, EXPORTER, OFFICER, Office, march, refusal_of, task, text, today, vin_of,
+};
+use super::yard::{DECLARATION, LICENCE, eventually, items, with_open_ended_report, yard_car};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 
 on_own_installation!(
@@ -13,6 +16,8 @@ on_own_installation!(
     licence_that_was_issued_in_time_is_entered_after_the_report_grew_too_old,
     expired_cars_can_be_settled_after_the_office_was_closed_for_twelve_days,
     stolen_car_never_verifies_as_valid,
+    new_submission_forgets_a_planned_day_that_has_passed,
+    exported_car_is_cleared_when_its_seizure_is_lifted,
 );
 
 impl Office {
@@ -225,5 +230,87 @@ async fn stolen_car_never_verifies_as_valid(settings: Settings) {
     );
     let case = office.get(&format!("/v1/cases/{}", ids[2])).await;
     assert!(case["suspendedBecause"].is_string(), "{case}");
+    office.server.stop().await;
+}
+
+async fn new_submission_forgets_a_planned_day_that_has_passed(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let mut sample = super::office::electric_car();
+    sample["transfer"]["filing_valid_until"] = office.day_after(2);
+    let id = office.prepare(&sample).await;
+    let mut company = office.get("/v1/company").await;
+    company["filingValidUntil"] = office.day_after(2);
+    office
+        .post("/v1/company:save", json!({ "company": company }))
+        .await;
+    office.submit_and_batch(&id).await;
+    let mut trip = office.get(&format!("/v1/cases/{id}")).await["trip"].take();
+    trip["applicationDate"] = today();
+
+    office.server.clock.advance(Duration::days(4));
+    office
+        .post(&format!("/v1/cases/{id}:submit"), json!({ "trip": trip }))
+        .await;
+
+    let car = office
+        .wait_until(&id, |car| car["nextStep"]["party"] != "TASK_PARTY_SERVICE")
+        .await;
+    assert_ne!(car["caseState"], "CASE_STATE_READY", "{car:#}");
+    assert!(car.to_string().contains("CN-FIL-"), "{car:#}");
+    office.server.stop().await;
+}
+
+async fn exported_car_is_cleared_when_its_seizure_is_lifted(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let (_, [id]) = office.sell_cars().await;
+    let case = format!("/v1/cases/{id}");
+    let certificate = format!(
+        "/v1/certificates/{}",
+        text(&office.car(&id).await["certificateId"])
+    );
+    let customs = (Role::CustomsOfficer, EXPORTER);
+    let movement = json!({ "movement": DECLARATION });
+    let reserved = office
+        .post_as(customs, &format!("{certificate}:reserve"), movement)
+        .await;
+    let reservation = json!({ "reservationId": reserved["reservationId"] });
+    let used = office
+        .post_as(customs, &format!("{certificate}:consume"), reservation)
+        .await;
+    assert_eq!(refusal_of(&used), "not refused", "{reserved} {used}");
+    let wait_until_accused = async |is_accused: bool| {
+        eventually(async || {
+            let case = office.get(&case).await;
+            (case["suspendedBecause"].is_string() == is_accused)
+                .then_some(())
+                .ok_or(case.to_string())
+        })
+        .await;
+    };
+    let vehicle = format!("/v1/vehicles/{}", vin_of(&yard_car(1)));
+    let seizure = json!({ "encumbrance": { "kind": "KIND_SEIZURE", "legalBasis": "CF-1", "since": today() } });
+    let seized = office
+        .post(&format!("{vehicle}/encumbrances"), seizure)
+        .await;
+    wait_until_accused(true).await;
+    let exit = office
+        .post_as(
+            customs,
+            &format!("{case}:recordExit"),
+            json!({ "date": today(), "declarationNumber": DECLARATION }),
+        )
+        .await;
+    assert_eq!(exit["state"], "CASE_STATE_EXITED", "{exit}");
+
+    let lift = format!(
+        "{vehicle}/encumbrances/{}:lift",
+        text(&seized["encumbrances"][0]["id"])
+    );
+    let lifted = office
+        .post_as(OFFICER, &lift, json!({ "date": today() }))
+        .await;
+    assert_eq!(refusal_of(&lifted), "not refused", "{lifted}");
+
+    wait_until_accused(false).await;
     office.server.stop().await;
 }

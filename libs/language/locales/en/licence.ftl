@@ -58,9 +58,13 @@ licence-signed-paper = { $kind ->
     [packing-list] packing list
    *[invoice] invoice
     }
-licence-signed-paper-void = The signed { $paper } of { $vins } is void. Have a valid one signed, and attach its scan.
-licence-signed-paper-replaced = The signed { $paper } of { $vins } was replaced by a revision. Have the revision signed, and attach its scan.
-licence-signed-paper-superseded = The attached { $paper } of { $vins } is no longer the valid one. A newer one is signed, and its scan is among the papers of the car.
-licence-signed-paper-outdated = The signed { $paper } of { $vins } is outdated. These values have changed since it was printed: { $values }. Print it again, and have it signed.
+licence-signed-paper-void = The signed { $paper } of { $vins } is void. Print a valid one, have it signed, and attach the scan to its print.
+licence-signed-paper-replaced = The signed { $paper } of { $vins } was replaced by a revision. Have the revision signed, and attach the scan to its print.
+licence-signed-paper-superseded = The attached { $paper } of { $vins } is no longer the valid one. A newer one is signed, so the exporter need do nothing. The officer finds its scan among the papers of the car.
+licence-signed-paper-to-resend = The attached { $paper } of { $vins } is no longer the valid one. A newer one is signed already. Attach its scan to that print once more, so that the case takes it.
+licence-signed-paper-of-others = The { $paper } that is attached for { $vins } was signed for other cars. Print one that names the right cars, have it signed, and attach the scan to its print.
+licence-signed-paper-maybe-void = The printed { $paper } of { $vins } was voided after a file was attached in its place. If that file is its scan, print a valid one, have it signed, and attach the scan to its print.
+licence-signed-paper-maybe-outdated = The attached { $paper } of { $vins } may be outdated. These values have changed since it was printed here: { $values }. If the file shows the old ones, print it again, have it signed, and attach the scan to its print.
+licence-signed-paper-outdated = The signed { $paper } of { $vins } is outdated. These values have changed since it was printed: { $values }. Print it again, have it signed, and attach the scan to its print.
 licence-signed-terms-withdrawn = The signed contract of { $vins } was attached as one with after-sales terms, but the exporter now states that it has none. Compare the contract, and correct the statement or attach the right scan.
 licence-signed-papers-not-checked = The signed papers could not be compared with the sale just now. Ask again later.

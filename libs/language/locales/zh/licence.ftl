@@ -58,9 +58,13 @@ licence-signed-paper = { $kind ->
     [packing-list] 装箱单
    *[invoice] 发票
     }
-licence-signed-paper-void = { $vins }已签章的{ $paper }已作废。请另行签署有效的单证，并上传扫描件。
-licence-signed-paper-replaced = { $vins }已签章的{ $paper }已被修订版取代。请签署修订版，并上传扫描件。
-licence-signed-paper-superseded = { $vins }所附的{ $paper }已不是现行版本。新版本已签署，其扫描件见该车的单证。
-licence-signed-paper-outdated = { $vins }已签章的{ $paper }已过时，打印后下列内容有变：{ $values }。请重新打印并签章。
+licence-signed-paper-void = { $vins }已签章的{ $paper }已作废。请打印有效的单证，签章后在该打印件处上传扫描件。
+licence-signed-paper-replaced = { $vins }已签章的{ $paper }已被修订版取代。请签署修订版，并在该打印件处上传扫描件。
+licence-signed-paper-superseded = { $vins }所附的{ $paper }已不是现行版本。新版本已签署，出口企业无须再办理；审核人员可在该车的单证中查看其扫描件。
+licence-signed-paper-to-resend = { $vins }所附的{ $paper }已不是现行版本。新版本已签署，请在该打印件处再上传一次扫描件，使其附入本案。
+licence-signed-paper-of-others = { $vins }所附的{ $paper }是为其他车辆签署的。请打印列明正确车辆的单证，签章后在该打印件处上传扫描件。
+licence-signed-paper-maybe-void = { $vins }的{ $paper }打印件在上传文件之后已作废。如所传文件是它的扫描件，请打印有效的单证，签章后在该打印件处上传扫描件。
+licence-signed-paper-maybe-outdated = { $vins }所附的{ $paper }可能已过时，在本系统打印后下列内容有变：{ $values }。如文件所载为原内容，请重新打印，签章后在该打印件处上传扫描件。
+licence-signed-paper-outdated = { $vins }已签章的{ $paper }已过时，打印后下列内容有变：{ $values }。请重新打印，签章后在该打印件处上传扫描件。
 licence-signed-terms-withdrawn = { $vins }已签章的合同上传时注明含售后条款，但出口企业现在声明合同没有售后条款。请核对合同，并更正声明或上传正确的扫描件。
 licence-signed-papers-not-checked = 暂时无法将已签章的单证与本次销售核对，请稍后再查询。

@@ -347,11 +347,11 @@ impl Cases {
                 ensure_visible(caller, case)?;
                 ensure_exporter_of_record(caller, &case.exporter.code)?;
 
-                case.reopen_for_submission(obstacle.as_ref())?;
-                case.submit(operation, context.at, today)?;
                 if let Some(trip) = &submission.trip {
                     case.trip = trip.clone();
                 }
+                case.reopen_for_submission(obstacle.as_ref(), today)?;
+                case.submit(operation, context.at, today)?;
                 ensure_room_for_facts("declared_facts", &case.declared, &submission.declared)?;
                 case.declared.extend(submission.declared.clone());
                 Ok(AuditEvent::new("SUBMITTED"))

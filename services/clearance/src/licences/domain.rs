@@ -132,6 +132,18 @@ pub struct BatchReturn {
     /// The number of cars in the returned application; 0 if version 0.4.0 stored the return.
     #[serde(default)]
     pub line_count: usize,
+    /// The cases of the returned application; empty if version 0.6.0 or earlier stored the return.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cases: Vec<Uuid>,
+}
+
+impl Batch {
+    /// True if an officer has returned an application that had this case.
+    pub fn was_returned_with(&self, case: Uuid) -> bool {
+        self.returned
+            .as_ref()
+            .is_some_and(|returned| returned.cases.is_empty() || returned.cases.contains(&case))
+    }
 }
 
 /// The official licence, as recorded from the authority.

@@ -1,6 +1,7 @@
 //! Printed papers, and the documents that their sealed scans become.
 
 pub mod changes;
+pub mod flaws;
 pub mod history;
 pub mod issue;
 pub mod price;

@@ -111,6 +111,17 @@ impl PaperStore {
         })
     }
 
+    /// False for a tenant that writes all its papers elsewhere.
+    pub(crate) async fn has_prints(&self, tenant: &Tenant) -> Result<bool> {
+        const FIND: &str = "select number from paper_print_cases where tenant_id = $1 limit 1";
+
+        let print: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(FIND)
+            .bind(tenant.as_str())
+            .fetch_optional(pool)
+            .await)?;
+        Ok(print.is_some())
+    }
+
     /// The print with this number: the tenant's own, or else another tenant's. The caller checks who may see its cases.
     pub(crate) async fn find_print(
         &self,

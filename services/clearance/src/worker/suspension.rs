@@ -133,7 +133,7 @@ impl Worker {
             let kind = if case.is_certificate_used {
                 approval.ensure_covers(case)?;
                 case.clear_change_after_decision();
-                "EVIDENCE_CHANGED_AFTER_USE"
+                "EVIDENCE_CLEARED_AFTER_USE"
             } else {
                 approved::reinstate(approval, &mut issued.state, case)?;
                 inspection_to_confirm.clone_into(&mut case.inspection_to_confirm);

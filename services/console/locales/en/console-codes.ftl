@@ -225,6 +225,7 @@ console-case-event-unbatched = Left its licence batch
 console-case-event-vehicle-changed = Data of the car changed
 console-case-event-evidence-changed = Evidence changed
 console-case-event-evidence-changed-after-use = Evidence changed after the certificate was used
+console-case-event-evidence-cleared-after-use = The objection after the use of the certificate is gone
 console-case-event-inspection-to-confirm = The inspection must be confirmed
 console-case-event-inspection-confirmed = Inspection confirmed
 console-case-event-car-compared = Compared with the car

@@ -225,6 +225,7 @@ console-case-event-unbatched = Исключён из партии
 console-case-event-vehicle-changed = Данные машины изменились
 console-case-event-evidence-changed = Сведения изменились
 console-case-event-evidence-changed-after-use = Сведения изменились после использования сертификата
+console-case-event-evidence-cleared-after-use = Возражение после использования сертификата снято
 console-case-event-inspection-to-confirm = Осмотр нужно подтвердить
 console-case-event-inspection-confirmed = Осмотр подтверждён
 console-case-event-car-compared = Сверено с машиной

@@ -225,6 +225,7 @@ console-case-event-unbatched = 已移出许可证批次
 console-case-event-vehicle-changed = 车辆信息已变更
 console-case-event-evidence-changed = 核验依据有变
 console-case-event-evidence-changed-after-use = 证书使用后核验依据有变
+console-case-event-evidence-cleared-after-use = 证书使用后出现的异议已消除
 console-case-event-inspection-to-confirm = 检测须经确认
 console-case-event-inspection-confirmed = 检测已确认
 console-case-event-car-compared = 已与实车核对

@@ -173,6 +173,7 @@ mod tests {
             "VEHICLE_CHANGED",
             "EVIDENCE_CHANGED",
             "EVIDENCE_CHANGED_AFTER_USE",
+            "EVIDENCE_CLEARED_AFTER_USE",
             "INSPECTION_TO_CONFIRM",
             "INSPECTION_CONFIRMED",
             "CAR_COMPARED",

@@ -31,7 +31,7 @@ pub(crate) trait SaleRecords: Send + Sync {
         cases: &'a [&'a Case],
     ) -> BoxFuture<'a, Result<Vec<CurrentTerms>>>;
 
-    /// Selects the files that are scans of printed papers, by their hashes.
+    /// Selects the files that are the latest scans of printed papers, by their hashes.
     fn select_scans<'a>(
         &'a self,
         tenant: &'a Tenant,

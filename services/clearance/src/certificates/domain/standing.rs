@@ -107,6 +107,11 @@ pub fn find_standing(input: StandingInput<'_>) -> Standing {
                 standing => standing,
             }
         }
+        // Nothing calls a car back, but it must not stay accused of what is gone.
+        State::Exited => match compare_with_certificate(input, verdict) {
+            cleared @ Standing::Reinstate(_) => cleared,
+            _ => Standing::Holds,
+        },
         _ => Standing::Holds,
     }
 }

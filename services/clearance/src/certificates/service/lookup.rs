@@ -76,19 +76,21 @@ impl Verifications {
             lookups.push(lookup);
         }
 
-        for (tenant, (indexes, certificates)) in by_tenant {
+        let mut groups = Vec::from_iter(by_tenant);
+        while let Some((tenant, (indexes, certificates))) = groups.pop() {
             let now = self.now_of(&tenant);
-            match Box::pin(self.read_certified_cars(&tenant, certificates, now)).await {
+            match Box::pin(self.read_certified_cars(&tenant, &certificates, now)).await {
                 Ok(cars) => {
                     for (index, car) in indexes.into_iter().zip(cars) {
                         lookups[index].found = Some((tenant.clone(), car));
                         lookups[index].now = now;
                     }
                 }
-                Err(error) => {
-                    lookups[indexes[0]].fail(error);
-                    for index in indexes {
-                        lookups[index].is_unreadable = true;
+                Err(error) if indexes.len() == 1 => lookups[indexes[0]].fail(error),
+                // One unreadable case must not spoil the other lines of a ship.
+                Err(_) => {
+                    for (index, issued) in indexes.into_iter().zip(certificates) {
+                        groups.push((tenant.clone(), (vec![index], vec![issued])));
                     }
                 }
             }
@@ -120,7 +122,7 @@ impl Verifications {
     async fn read_certified_cars(
         &self,
         tenant: &Tenant,
-        certificates: Vec<IssuedCertificate>,
+        certificates: &[IssuedCertificate],
         now: OffsetDateTime,
     ) -> Result<Vec<CertifiedCar>, Error> {
         let ids: Vec<Uuid> = certificates.iter().map(|issued| issued.case).collect();
@@ -131,7 +133,7 @@ impl Verifications {
         for issued in certificates {
             let id = issued.case;
             let case = cases.get(&id).ok_or(Error::CaseNotFound { id })?;
-            cars.push(CertifiedCar::new(case.clone(), issued, None));
+            cars.push(CertifiedCar::new(case.clone(), issued.clone(), None));
         }
         self.certificates
             .apply_standings(tenant, &mut cars, now)

@@ -162,7 +162,7 @@ impl Licences {
         Ok(problems)
     }
 
-    /// Reads the cases of a batch, without their decisions. Returns none if the batch is licensed or cancelled.
+    /// Reads the cases of a batch, without their documents. Returns none if the batch is licensed or cancelled.
     async fn find_cases_awaiting_licence(
         &self,
         tenant: &Tenant,
@@ -178,7 +178,7 @@ impl Licences {
 
         let mut cases = self
             .case_store
-            .find_cases_without_decisions(tenant, &ids)
+            .find_cases_without_documents(tenant, &ids)
             .await?;
         cases.retain(|case| case.batch == Some(batch_id));
         Ok(cases)

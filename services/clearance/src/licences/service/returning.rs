@@ -32,13 +32,14 @@ impl Licences {
         let change = |batch: &mut Batch, cases: &mut [Case]| {
             ensure_state(batch, BatchState::Submitted, METHOD)?;
 
-            let line_count = batch.lines.len();
+            let applied: Vec<_> = batch.lines.iter().map(|line| line.case).collect();
             batch.reopen(cases);
             // With the line of a refused car, the exporter could not submit the batch again.
             batch.remove_lines(&batch.list_departed_cases(cases));
             batch.returned = Some(BatchReturn {
                 reason: reason.clone(),
-                line_count,
+                line_count: applied.len(),
+                cases: applied,
                 at: context.at,
             });
             Ok(Some(AuditEvent::with_reason("BATCH_RETURNED", &reason)))

@@ -134,10 +134,10 @@ impl Licences {
             .await?
         {
             if let Err(change) = judgement?.approve(&case) {
-                let remedy = if change.bans_export {
-                    ""
-                } else {
-                    "; submit the case again for a new decision"
+                let remedy = match case.trip.application_date {
+                    Some(planned) if planned > day => format!("; it was decided for {planned}"),
+                    _ if change.bans_export || day < self.clock.today_in_china() => String::new(),
+                    _ => "; submit the case again for a new decision".to_owned(),
                 };
                 problems.push(not_ready(&case, format!("{}{remedy}", change.reason)));
                 objected.push(case.vin);
@@ -147,9 +147,9 @@ impl Licences {
         Ok(problems)
     }
 
-    /// Returns one problem for each READY case that has lost its permission since its application, for example by a theft.
+    /// Returns one problem for each READY case whose export was banned since its application, for example by a theft.
     ///
-    /// An outage is no problem here, because the final check before the certificate judges every car again.
+    /// An outage or a mere question is no problem here, because the final check before the certificate judges every car again.
     pub(crate) async fn find_problems_since_application(
         &self,
         tenant: &Tenant,
@@ -169,12 +169,14 @@ impl Licences {
                 continue;
             };
 
-            let description = format!(
-                "case {} may no longer leave: {}; cancel the batch and form another",
-                case.id, change.reason
-            );
-            problems.push(FieldFault::car_not_ready(case.vin.ending(), description));
             objected.push(case.vin);
+            if change.bans_export {
+                let description = format!(
+                    "case {} may no longer leave: {}; cancel the batch and form another",
+                    case.id, change.reason
+                );
+                problems.push(FieldFault::car_not_ready(case.vin.ending(), description));
+            }
         }
         self.judge.request_reevaluation(tenant, objected).await;
         Ok(problems)

@@ -1,11 +1,11 @@
 //! Finds the print of which a document is the scan, and what has become of its paper.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_papers::Kind;
 
-use super::PRINT_NUMBER_DIGITS;
 use super::history::{IssueHistory, StoredPrint};
+use super::{PRINT_NUMBER_DIGITS, PrintedPaper};
 use crate::cases::domain::Case;
 use crate::cases::domain::document::{Document, DocumentKind};
 use crate::cases::domain::own_records::ObsoleteScan;
@@ -62,10 +62,19 @@ pub fn read_print_number(document: &Document) -> Option<&str> {
 pub enum PrintState {
     /// Nothing has, although its values may be outdated.
     Live,
+    /// Its revisions have only left out cars. Tongguan makes those by itself when a sale ends.
+    Shortened,
     /// A revision has replaced it.
     Replaced,
     /// It was voided.
     Void,
+}
+
+impl PrintState {
+    /// True if a scan of the print sends its car to an officer.
+    pub fn holds_car(self) -> bool {
+        self >= Self::Replaced
+    }
 }
 
 /// A print that came back signed.
@@ -78,39 +87,66 @@ pub struct SignedPrint<'a> {
 }
 
 impl IssueHistory {
-    /// Adds its state to one of these prints.
-    pub fn with_state<'a>(&self, stored: &'a StoredPrint) -> SignedPrint<'a> {
-        let state = match self.find_paper(stored.print.paper_id()) {
+    /// What has become of one of these prints.
+    pub fn find_state(&self, stored: &StoredPrint) -> PrintState {
+        match self.find_paper(stored.print.paper_id()) {
             Some(paper) if !paper.is_live() => PrintState::Void,
             Some(paper) if paper.latest.revision() > stored.print.revision() => {
-                PrintState::Replaced
+                if has_only_lost_cars(&stored.print, &paper.latest) {
+                    PrintState::Shortened
+                } else {
+                    PrintState::Replaced
+                }
             }
             _ => PrintState::Live,
-        };
-        SignedPrint { stored, state }
+        }
     }
+}
+
+/// True if a revision has fewer cars than a print, and the same values. A contract is signed for
+/// all its cars together.
+fn has_only_lost_cars(print: &PrintedPaper, revision: &PrintedPaper) -> bool {
+    if print.contract.is_some() || revision.case_ids.len() >= print.case_ids.len() {
+        return false;
+    }
+
+    let printed: BTreeSet<_> = print
+        .values
+        .iter()
+        .map(|value| (&value.vin, &value.name, &value.value))
+        .collect();
+    revision
+        .values
+        .iter()
+        .filter(|value| !value.name.starts_with("total."))
+        .all(|value| printed.contains(&(&value.vin, &value.name, &value.value)))
 }
 
 /// The prints whose scans are documents of some cases.
 pub struct AttachedPrints {
-    /// With the other revisions of their papers.
-    history: IssueHistory,
-    index_by_number: BTreeMap<String, usize>,
+    /// By their numbers.
+    prints: BTreeMap<String, (StoredPrint, PrintState)>,
     numbers_by_hash: BTreeMap<String, Vec<String>>,
 }
 
 impl AttachedPrints {
-    /// `numbers_by_hash` has the prints of which each file was sent as a scan.
+    /// The prints come with the other revisions of their papers. `numbers_by_hash` has
+    /// the prints of which each file was sent as a scan.
     pub fn new(
         newest_first: Vec<StoredPrint>,
         numbers_by_hash: BTreeMap<String, Vec<String>>,
     ) -> Self {
-        let numbers = newest_first
+        let history = IssueHistory::new(newest_first, SoldCars::default());
+        let states: Vec<PrintState> = history
+            .prints
             .iter()
-            .map(|stored| stored.print.number.clone());
+            .map(|stored| history.find_state(stored))
+            .collect();
+        let prints = history.prints.into_iter().zip(states);
         Self {
-            index_by_number: numbers.zip(0..).collect(),
-            history: IssueHistory::new(newest_first, SoldCars::default()),
+            prints: prints
+                .map(|print| (print.0.print.number.clone(), print))
+                .collect(),
             numbers_by_hash,
         }
     }
@@ -128,9 +164,12 @@ impl AttachedPrints {
 
         let signed = numbers
             .into_iter()
-            .filter_map(|number| self.history.prints.get(*self.index_by_number.get(number)?))
-            .filter(|stored| stored.print.kind == kind.as_str())
-            .map(|stored| self.history.with_state(stored))
+            .filter_map(|number| self.prints.get(number))
+            .filter(|(stored, _)| stored.print.kind == kind.as_str())
+            .map(|(stored, state)| SignedPrint {
+                stored,
+                state: *state,
+            })
             .max_by_key(|signed| (signed.stored.print.names_car(case), signed.state))?;
         Some((document, signed))
     }
@@ -140,7 +179,7 @@ impl AttachedPrints {
         REVISABLE_KINDS
             .into_iter()
             .filter_map(|kind| self.find(case, kind))
-            .filter(|(_, signed)| signed.state != PrintState::Live)
+            .filter(|(_, signed)| signed.state.holds_car())
             .map(|(document, signed)| ObsoleteScan {
                 code: document.code.clone(),
                 print_number: signed.stored.print.number.clone(),

@@ -1,19 +1,18 @@
-//! Chooses the signed papers on which a car rests, and words the warnings about them.
+//! Chooses the signed papers on which a car rests.
 
 use std::collections::BTreeMap;
 
-use tongguan_language::{Language, text};
-use tongguan_papers::{Kind, Text};
-use tongguan_vocabulary::Vin;
+use time::OffsetDateTime;
+use tongguan_papers::Kind;
 use uuid::Uuid;
 
+use super::flaws::{Flaw, FlawedPaper};
 use super::history::{IssueHistory, StoredPrint};
 use super::scans::{
     AttachedPrints, PrintState, SIGNED_KINDS, SignedPrint, find_document_for_paper,
 };
 use crate::cases::domain::Case;
 use crate::trade::domain::Contract;
-use crate::trade::domain::warning::SaleWarning;
 
 /// A signed print on which a car rests.
 #[derive(Debug, Clone, Copy)]
@@ -24,8 +23,19 @@ pub struct SignedPaper<'a> {
     pub kind: Kind,
     /// The print.
     pub signed: SignedPrint<'a>,
-    /// True if a newer print was signed, whose scan the decided case could not take as a document.
-    pub is_superseded: bool,
+    /// How the print belongs to the car.
+    pub link: Link,
+}
+
+/// How a print belongs to a car.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Link {
+    /// It is the last one that was signed for the car.
+    Signed,
+    /// Its scan is the document of the case, which could not take that of a newer print.
+    Superseded,
+    /// The document of the case was not sent as the scan of any print. It may show this one.
+    Presumed,
 }
 
 /// Lists the prints whose scans are documents of these cases, and those that were signed later.
@@ -34,150 +44,89 @@ pub fn list_signed_papers<'a>(
     attached: &'a AttachedPrints,
     history: &'a IssueHistory,
 ) -> Vec<SignedPaper<'a>> {
-    let last_signed = index_last_signed_prints(history);
+    let mut prints_of_cars: BTreeMap<(Uuid, &str), Vec<SignedPrint<'a>>> = BTreeMap::new();
+    for stored in history.prints.iter().rev() {
+        let state = history.find_state(stored);
+        for id in history.cases_of(&stored.print) {
+            let prints = prints_of_cars.entry((id, &stored.print.kind)).or_default();
+            prints.push(SignedPrint { stored, state });
+        }
+    }
 
     let mut papers = Vec::new();
-    for (case, kind) in cases
-        .iter()
-        .flat_map(|case| SIGNED_KINDS.map(|kind| (*case, kind)))
-    {
-        let own = attached.find(case, kind).map(|(_, signed)| signed);
-        let document = find_document_for_paper(case, kind);
-        let is_later = |stored: &StoredPrint| match (own, document) {
-            (Some(own), _) => {
-                own.stored.print.number != stored.print.number
-                    && own.stored.scanned_at <= stored.scanned_at
-            }
-            (None, Some(document)) => Some(document.attached_at) < stored.scanned_at,
-            (None, None) => true,
-        };
-        let later = last_signed
-            .get(&(case.id, kind.as_str()))
-            .filter(|stored| is_later(stored))
-            .map(|stored| history.with_state(stored))
-            // A company goes back to the paper that the case has by voiding the later one.
-            .filter(|later| later.state != PrintState::Void || document.is_none());
-
-        // Until the licence, its officer reads the document of the case.
-        let own = own.filter(|_| later.is_none() || case.licence.is_none());
-        let to_paper = |signed, is_superseded| SignedPaper {
-            case,
-            kind,
-            signed,
-            is_superseded,
-        };
-        papers.extend(own.map(|signed| to_paper(signed, later.is_some())));
-        papers.extend(later.map(|signed| to_paper(signed, false)));
+    for case in cases {
+        for kind in SIGNED_KINDS {
+            let prints = prints_of_cars.remove(&(case.id, kind.as_str()));
+            let own = attached.find(case, kind).map(|(_, signed)| signed);
+            let chosen = choose_prints(case, kind, own, &prints.unwrap_or_default());
+            papers.extend(chosen.into_iter().map(|(signed, link)| SignedPaper {
+                case,
+                kind,
+                signed,
+                link,
+            }));
+        }
     }
     papers
 }
 
-/// The print whose scan came last, for each case and kind of paper.
-fn index_last_signed_prints(history: &IssueHistory) -> BTreeMap<(Uuid, &str), &StoredPrint> {
-    let mut scanned: Vec<&StoredPrint> = history
-        .prints
+/// Chooses among a car's prints of one kind. `own` is the one whose scan is the case's document.
+fn choose_prints<'a>(
+    case: &Case,
+    kind: Kind,
+    own: Option<SignedPrint<'a>>,
+    oldest_first: &[SignedPrint<'a>],
+) -> Vec<(SignedPrint<'a>, Link)> {
+    let document = find_document_for_paper(case, kind);
+    let is_later = |stored: &StoredPrint| match own {
+        Some(own) => {
+            own.stored.print.number != stored.print.number
+                && own.stored.scanned_at <= stored.scanned_at
+        }
+        None => document.map(|document| document.attached_at) < stored.scanned_at,
+    };
+    let later = oldest_first
         .iter()
-        .rev()
-        .filter(|stored| stored.scanned_at.is_some())
-        .collect();
-    scanned.sort_by_key(|stored| stored.scanned_at);
+        .copied()
+        .max_by_key(|signed| signed.stored.scanned_at)
+        .filter(|signed| is_later(signed.stored))
+        // A company goes back to the paper that the case has by voiding the later one.
+        .filter(|signed| signed.state != PrintState::Void || document.is_none());
 
-    let mut last_signed = BTreeMap::new();
-    for stored in scanned {
-        for id in history.cases_of(&stored.print) {
-            last_signed.insert((id, stored.print.kind.as_str()), stored);
+    match (own, later) {
+        // Until the licence, its officer reads the document of the case.
+        (Some(own), Some(later)) if case.licence.is_none() => {
+            vec![(own, Link::Superseded), (later, Link::Signed)]
         }
+        (_, Some(signed)) | (Some(signed), None) => vec![(signed, Link::Signed)],
+        (None, None) => document
+            .and_then(|document| presume_print(document.attached_at, oldest_first))
+            .map(|presumed| vec![(presumed, Link::Presumed)])
+            .unwrap_or_default(),
     }
-    last_signed
 }
 
-/// Why a signed paper does not show today's sale.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Flaw {
-    /// It was voided.
-    Void,
-    /// A revision has replaced it.
-    Replaced,
-    /// The values with these labels have changed.
-    Outdated(Vec<Text>),
-    /// It has one of these flaws, but a newer print is signed.
-    Superseded,
-    /// The company's own contract was attached as one with after-sales terms, and has none.
-    TermsWithdrawn,
-    /// The comparison failed.
-    NotChecked,
-}
+/// The print that a file which was attached at this time most likely shows: the last one before it.
+/// Without that, the first later print still tells which values have changed since.
+fn presume_print<'a>(
+    attached_at: OffsetDateTime,
+    oldest_first: &[SignedPrint<'a>],
+) -> Option<SignedPrint<'a>> {
+    let mut prints = oldest_first.iter().copied();
+    let is_earlier = |signed: &SignedPrint<'_>| signed.stored.printed_at <= attached_at;
 
-/// A flaw of one car's paper.
-#[derive(Debug, Clone)]
-pub struct FlawedPaper {
-    /// The case of the car.
-    pub case_id: Uuid,
-    vin: Vin,
-    /// The kind of the paper.
-    pub kind: Kind,
-    /// The flaw.
-    pub flaw: Flaw,
-}
-
-impl FlawedPaper {
-    /// Notes a flaw of this car's paper.
-    pub fn new(case: &Case, kind: Kind, flaw: Flaw) -> Self {
-        Self {
-            case_id: case.id,
-            vin: case.vin,
-            kind,
-            flaw,
-        }
-    }
-
-    fn describe(&self, vins: &str) -> SaleWarning {
-        let paper = |language| text!(language, "licence-signed-paper", kind = self.kind.as_str());
-        match &self.flaw {
-            Flaw::Void => SaleWarning::new("SIGNED_PAPER_VOID", |language| {
-                text!(
-                    language,
-                    "licence-signed-paper-void",
-                    paper = paper(language),
-                    vins = vins
-                )
-            }),
-            Flaw::Replaced => SaleWarning::new("SIGNED_PAPER_REPLACED", |language| {
-                text!(
-                    language,
-                    "licence-signed-paper-replaced",
-                    paper = paper(language),
-                    vins = vins
-                )
-            }),
-            Flaw::Superseded => SaleWarning::new("SIGNED_PAPER_REPLACED", |language| {
-                text!(
-                    language,
-                    "licence-signed-paper-superseded",
-                    paper = paper(language),
-                    vins = vins
-                )
-            }),
-            Flaw::Outdated(labels) => SaleWarning::new("SIGNED_PAPER_OUTDATED", |language| {
-                let labels = Text::join(labels, ", ");
-                let values = match language {
-                    Language::Chinese => labels.zh,
-                    Language::Russian => labels.ru,
-                    _ => labels.en,
-                };
-                text!(
-                    language,
-                    "licence-signed-paper-outdated",
-                    paper = paper(language),
-                    vins = vins,
-                    values = values
-                )
-            }),
-            Flaw::TermsWithdrawn => SaleWarning::new("SIGNED_PAPER_OUTDATED", |language| {
-                text!(language, "licence-signed-terms-withdrawn", vins = vins)
-            }),
-            Flaw::NotChecked => warn_of_unchecked_papers(),
-        }
+    // A print that came back as another file is not this one.
+    let earlier = prints.clone().rfind(is_earlier).filter(|signed| {
+        let voided_at = signed.stored.marks.voided_at;
+        signed.stored.scan_sha256.is_none() && voided_at.is_none_or(|time| time > attached_at)
+    });
+    match earlier {
+        Some(void) if void.state == PrintState::Void => Some(void),
+        // A revision matters only if it has changed a value of this car.
+        _ => Some(SignedPrint {
+            state: PrintState::Live,
+            ..earlier.or_else(|| prints.find(|signed| !is_earlier(signed)))?
+        }),
     }
 }
 
@@ -185,16 +134,23 @@ impl SignedPaper<'_> {
     /// The flaw that shows without a draft.
     pub fn find_flaw_of_state(&self) -> Option<Flaw> {
         match self.signed.state {
-            PrintState::Live => None,
-            PrintState::Replaced => Some(Flaw::Replaced),
             PrintState::Void => Some(Flaw::Void),
+            PrintState::Shortened | PrintState::Replaced => Some(Flaw::Replaced),
+            PrintState::Live if self.signed.stored.print.names_car(self.case) => None,
+            PrintState::Live => Some(Flaw::OtherCars),
         }
     }
 
     /// Notes a flaw of this paper.
     pub fn with_flaw(&self, flaw: Flaw) -> FlawedPaper {
-        let is_mended = self.is_superseded && flaw != Flaw::NotChecked;
-        let flaw = if is_mended { Flaw::Superseded } else { flaw };
+        let flaw = match (self.link, flaw) {
+            (Link::Superseded, flaw) if flaw != Flaw::NotChecked => Flaw::Superseded {
+                is_open: self.case.can_be_submitted(),
+            },
+            (Link::Presumed, Flaw::Void) => Flaw::MaybeVoid,
+            (Link::Presumed, Flaw::Outdated(labels)) => Flaw::MaybeOutdated(labels),
+            (_, flaw) => flaw,
+        };
         FlawedPaper::new(self.case, self.kind, flaw)
     }
 }
@@ -205,30 +161,4 @@ pub fn are_terms_withdrawn(case: &Case, contract: &Contract, attached: &Attached
     let has_terms = find_document_for_paper(case, Kind::SalesContract)
         .is_some_and(|scan| scan.statements.after_sales_terms == Some(true));
     has_terms && !contract.after_sales_terms && attached.find(case, Kind::SalesContract).is_none()
-}
-
-/// Says that signed papers could not be compared.
-pub fn warn_of_unchecked_papers() -> SaleWarning {
-    SaleWarning::new("SIGNED_PAPERS_NOT_CHECKED", |language| {
-        text!(language, "licence-signed-papers-not-checked")
-    })
-}
-
-/// Words the flaws of papers. Cars with the same flaw share one warning.
-pub fn describe_flaws<'a>(papers: impl IntoIterator<Item = &'a FlawedPaper>) -> Vec<SaleWarning> {
-    let mut groups: Vec<(&FlawedPaper, Vec<&str>)> = Vec::new();
-    for paper in papers {
-        let is_alike = |other: &FlawedPaper| {
-            other.flaw == paper.flaw && (other.kind == paper.kind || paper.flaw == Flaw::NotChecked)
-        };
-        match groups.iter_mut().find(|(first, _)| is_alike(first)) {
-            Some((_, vins)) => vins.push(paper.vin.as_str()),
-            None => groups.push((paper, vec![paper.vin.as_str()])),
-        }
-    }
-
-    groups
-        .into_iter()
-        .map(|(first, vins)| first.describe(&vins.join(", ")))
-        .collect()
 }

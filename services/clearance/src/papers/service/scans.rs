@@ -20,7 +20,6 @@ use crate::cases::store::document_files::content_to_column;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;
-use crate::papers::domain::scans::PrintState;
 use crate::trade::domain::scan::{ScannedFile, is_same_document};
 
 /// Most changes that a refusal names. `ListPapers` names all.
@@ -181,7 +180,7 @@ impl Papers {
 
             // Only a new contract takes a car out of a returned batch.
             if print.contract.is_some()
-                || signed.state != PrintState::Live
+                || signed.state.holds_car()
                     && !self.trade.is_in_returned_batch(caller, case).await?
             {
                 replaced.insert(case.id, document.id);

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_access::Caller;
 use tongguan_papers::{Kind, Text};
+use tongguan_vocabulary::Tenant;
 use tracing::instrument;
 use uuid::Uuid;
 
@@ -16,11 +17,9 @@ use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::papers::domain::changes::concerns_car;
+use crate::papers::domain::flaws::{Flaw, FlawedPaper, describe_flaws, warn_of_unchecked_papers};
 use crate::papers::domain::scans::SIGNED_KINDS;
-use crate::papers::domain::signed::{
-    Flaw, FlawedPaper, SignedPaper, are_terms_withdrawn, describe_flaws, list_signed_papers,
-    warn_of_unchecked_papers,
-};
+use crate::papers::domain::signed::{SignedPaper, are_terms_withdrawn, list_signed_papers};
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::service::application::Application;
 use crate::trade::service::views::CarView;
@@ -66,7 +65,7 @@ impl Papers {
     /// Never fails, because the step that has changed the batch is stored already.
     pub(crate) async fn review_batch(&self, caller: &Caller, batch: Batch) -> ReviewedBatch {
         let review = async {
-            let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+            let ids = self.list_cases_to_review(&caller.tenant, &batch).await?;
             let cases = self
                 .case_store
                 .find_cases_without_decisions(&caller.tenant, &ids)
@@ -79,6 +78,28 @@ impl Papers {
         };
         let warnings = describe_review(Box::pin(review).await.as_deref(), |_| true);
         ReviewedBatch { batch, warnings }
+    }
+
+    /// Spares a tenant without prints the reading of all cases. Only its contracts can have a flaw.
+    async fn list_cases_to_review(
+        &self,
+        tenant: &Tenant,
+        batch: &Batch,
+    ) -> Result<Vec<Uuid>, Error> {
+        let mut ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+        if !self.store.has_prints(tenant).await? {
+            let contracts = self
+                .trade
+                .store
+                .find_contracts_of_cases(tenant, &ids)
+                .await?;
+            ids.retain(|id| {
+                contracts
+                    .get(id)
+                    .is_some_and(|contract| !contract.after_sales_terms)
+            });
+        }
+        Ok(ids)
     }
 
     /// Finds the flaws of the signed papers on which these cars rest, until customs has cleared them.
@@ -97,6 +118,8 @@ impl Papers {
             .iter()
             .copied()
             .filter(|case| !case.state.is_terminal() && !case.is_certificate_used)
+            // No new signature helps a banned car.
+            .filter(|case| !case.barred)
             .filter(|case| caller.can_see_party(&case.exporter.code))
             .collect();
         if cases.is_empty() {
@@ -131,11 +154,10 @@ impl Papers {
 
         let mut to_compare = Vec::new();
         for paper in list_signed_papers(&cases, &attached, &history) {
-            let print = &paper.signed.stored.print;
             match paper.find_flaw_of_state() {
                 Some(flaw) => flawed.push(paper.with_flaw(flaw)),
-                None if !print.is_erased && print.names_car(paper.case) => to_compare.push(paper),
-                None => {}
+                None if paper.signed.stored.print.is_erased => {}
+                None => to_compare.push(paper),
             }
         }
 

@@ -85,24 +85,19 @@ impl StoredSales {
             .read_attached_prints(tenant, &before_application, &REVISABLE_KINDS)
             .await?;
 
-        let mut is_returned = BTreeMap::new();
+        let mut batches = BTreeMap::new();
         let mut changed = BTreeMap::new();
         for case in before_application {
             let scans = attached.list_obsolete_scans(case);
             if scans == case.obsolete_scans {
                 continue;
             }
-            if let Some(id) = case
-                .batch
-                .filter(|id| !is_returned.contains_key(&Some(*id)))
-            {
-                let batch = self.licences.find_batch(tenant, id).await?;
-                is_returned.insert(
-                    case.batch,
-                    batch.is_some_and(|batch| batch.returned.is_some()),
-                );
+            if let Some(id) = case.batch.filter(|id| !batches.contains_key(id)) {
+                batches.insert(id, self.licences.find_batch(tenant, id).await?);
             }
-            if is_returned.get(&case.batch) != Some(&true) {
+
+            let batch = case.batch.and_then(|id| batches.get(&id)?.as_ref());
+            if !batch.is_some_and(|batch| batch.was_returned_with(case.id)) {
                 changed.insert(case.id, scans);
             }
         }
@@ -126,7 +121,8 @@ impl SaleRecords for StoredSales {
     ) -> BoxFuture<'a, Result<BTreeSet<String>>> {
         async move {
             let scans = self.papers.find_scans(tenant, hashes).await?;
-            Ok(scans.into_keys().collect())
+            let latest = scans.into_iter().filter(|scan| scan.is_latest);
+            Ok(latest.map(|scan| scan.sha256).collect())
         }
         .boxed()
     }

@@ -13,9 +13,11 @@ use crate::papers::domain::scans::{AttachedPrints, find_document_for_paper, read
 
 /// A file, and a print whose scan it is.
 #[derive(sqlx::FromRow)]
-struct PrintScan {
-    sha256: String,
+pub(super) struct PrintScan {
+    pub(super) sha256: String,
     number: String,
+    /// False if the print has got another scan since.
+    pub(super) is_latest: bool,
 }
 
 impl PaperStore {
@@ -60,22 +62,22 @@ impl PaperStore {
         })
     }
 
-    /// The numbers of the prints of which these files are scans, by the hash of the file.
+    /// The prints of which these files are scans.
     pub(super) async fn find_scans(
         &self,
         tenant: &Tenant,
         hashes: &[&str],
-    ) -> Result<BTreeMap<String, Vec<String>>> {
+    ) -> Result<Vec<PrintScan>> {
         const READ: &str = "
-            select sha256, number
-            from (select tenant_id, scan_sha256 as sha256, number from paper_prints
+            select sha256, number, is_latest
+            from (select tenant_id, scan_sha256 as sha256, number, true as is_latest from paper_prints
                   union all
-                  select tenant_id, sha256, number from earlier_scans) scans
+                  select tenant_id, sha256, number, false from earlier_scans) scans
             where tenant_id = ";
 
-        let mut numbers_by_hash: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        let mut scans: Vec<PrintScan> = Vec::new();
         for chunk in chunks(hashes) {
-            let scans: Vec<PrintScan> = build_query!(
+            scans.append(&mut build_query!(
                 &self.db,
                 READ,
                 |query| {
@@ -83,12 +85,9 @@ impl PaperStore {
                     push_list(&mut query, chunk.iter().copied());
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
-            )?;
-            for PrintScan { sha256, number } in scans {
-                numbers_by_hash.entry(sha256).or_default().push(number);
-            }
+            )?);
         }
-        Ok(numbers_by_hash)
+        Ok(scans)
     }
 
     /// Reads the prints of these kinds whose scans are documents of the cases. Makes one query if
@@ -115,7 +114,13 @@ impl PaperStore {
             .iter()
             .map(|document| document.sha256.as_str())
             .collect();
-        let numbers_by_hash = self.find_scans(tenant, &Vec::from_iter(hashes)).await?;
+        let mut numbers_by_hash: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for scan in self.find_scans(tenant, &Vec::from_iter(hashes)).await? {
+            numbers_by_hash
+                .entry(scan.sha256)
+                .or_default()
+                .push(scan.number);
+        }
 
         let numbers: BTreeSet<&str> = numbers_by_hash
             .values()

@@ -306,7 +306,7 @@ impl Trade {
             .find_obstacle_to_application(&caller.tenant, &car.case)
             .await?;
         let change = |case: &mut Case| {
-            case.reopen_for_submission(obstacle.as_ref())?;
+            case.reopen_for_submission(obstacle.as_ref(), today)?;
             case.submit(operation, context.at, today)?;
             car.trade.fill_case(case);
 

@@ -32,11 +32,14 @@ impl Case {
     pub fn reopen_for_submission(
         &mut self,
         obstacle: Option<&ChangeAfterDecision>,
+        today: time::Date,
     ) -> Result<(), IllegalTransition> {
-        match obstacle {
-            Some(change) if self.awaits_application() => self.reopen(change),
-            _ => Ok(()),
-        }
+        let Some(change) = obstacle.filter(|_| self.awaits_application()) else {
+            return Ok(());
+        };
+        // For a planned day that has passed, the case would be READY again with the same obstacle.
+        self.trip.application_date.take_if(|day| *day < today);
+        self.reopen(change)
     }
 
     /// Makes a decided case need a new submission. An earlier ground for that stays.

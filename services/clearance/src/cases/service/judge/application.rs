@@ -34,8 +34,8 @@ impl Application {
 }
 
 impl Judge {
-    /// Judges the READY cars whose records are no longer those of their decisions. The cases need their documents, but no
-    /// decisions. Few cars are judged here; all are judged before their certificates.
+    /// Judges the READY cars whose records are no longer those of their decisions. The cases need no decisions, and
+    /// documents only for an application. Few cars are judged here; all are judged before their certificates.
     pub(crate) async fn judge_changed_cars(
         &self,
         tenant: &Tenant,

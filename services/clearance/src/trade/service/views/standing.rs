@@ -2,7 +2,6 @@
 
 use tongguan_access::Caller;
 use tongguan_rpc::PeerError;
-use tongguan_vocabulary::Vin;
 
 use super::{CarRecords, ViewOptions};
 use crate::cases::domain::admitted_bars::list_admitted_bars;
@@ -11,7 +10,7 @@ use crate::cases::domain::own_records::OwnRecords;
 use crate::cases::domain::{Case, State};
 use crate::cases::service::judge::current_evidence::{AvailableEvidence, CurrentEvidence};
 use crate::cases::service::rights::may_see_company;
-use crate::certificates::domain::standing::{Standing, StandingInput, find_standing};
+use crate::certificates::domain::standing::{StandingInput, find_standing};
 use crate::certificates::service::standing::CertifiedCar;
 use crate::error::Error;
 use crate::peers::default_on_outage;
@@ -49,6 +48,7 @@ impl Trade {
         let time = self.case_store.guard_time(self.clock.now()).await?;
 
         let mut ready = Vec::new();
+        let mut changed = Vec::new();
         for (car, records) in cars.iter_mut().zip(all_records) {
             if car.current.can_be_submitted() {
                 copy_visible_records(caller, records, &mut car.current);
@@ -64,6 +64,9 @@ impl Trade {
             if car.current.awaits_application()
                 || options.is_fresh && car.current.state == State::Ready
             {
+                if !records.matches(&car.current, car.current.application_date()) {
+                    changed.push(car.current.vin);
+                }
                 let evidence = CurrentEvidence::new(records, car.copy_evidence(outage.as_ref()));
                 ready.push((car, evidence));
             } else if options.is_fresh && car.current.is_certified() {
@@ -72,20 +75,18 @@ impl Trade {
             }
         }
 
-        let reopened = self.judge_ready_cars(caller, ready, time).await?;
         if options.is_fresh {
-            judge.request_reevaluation(&caller.tenant, reopened).await;
+            judge.request_reevaluation(&caller.tenant, changed).await;
         }
-        Ok(())
+        self.judge_ready_cars(caller, ready, time).await
     }
 
-    /// Returns the VINs of the cars that must be submitted again.
     async fn judge_ready_cars(
         &self,
         caller: &Caller,
         ready: Vec<(&mut CarRecords, CurrentEvidence)>,
         time: GuardedTime,
-    ) -> Result<Vec<Vin>, Error> {
+    ) -> Result<(), Error> {
         let (cars, evidence): (Vec<_>, Vec<_>) = ready.into_iter().unzip();
         let cases: Vec<&Case> = cars.iter().map(|car| &car.current).collect();
         let judge = &self.cases.judge;
@@ -93,7 +94,6 @@ impl Trade {
             .judge_afresh(&caller.tenant, &cases, evidence, time.today())
             .await?;
 
-        let mut reopened = Vec::new();
         for (car, result) in cars.into_iter().zip(results) {
             let judgement = match result {
                 Ok(judged) => judged.judgement,
@@ -108,11 +108,8 @@ impl Trade {
                 judgement: Some(&judgement),
                 ..StandingInput::without_judgement(&car.current, time)
             });
-            if matches!(car.standing, Standing::Reopen(_)) {
-                reopened.push(car.current.vin);
-            }
         }
-        Ok(reopened)
+        Ok(())
     }
 
     async fn judge_certified_car(
