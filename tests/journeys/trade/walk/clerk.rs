@@ -2,9 +2,12 @@
 
 use serde_json::{Value, json};
 
+use super::ledger::list_current_documents;
 use super::{MAX_TASKS, Walk};
 use crate::trade::office::{CLERK, blocking_requirements, text};
 use crate::trade::yard::{eventually, items};
+
+const NEW_DOCUMENT: &str = "appraisal";
 
 impl Walk {
     /// Reads a car when the service has nothing more to do for it.
@@ -56,6 +59,10 @@ impl Walk {
                 office
                     .attach(&id, &codes.iter().map(String::as_str).collect::<Vec<_>>())
                     .await;
+                return true;
+            }
+            "DECIDE" if self.lacks_new_document(index, &car).await => {
+                office.attach(&id, &[NEW_DOCUMENT]).await;
                 return true;
             }
             "DECIDE" | "RESOLVE_SUSPENSION" => {
@@ -133,6 +140,14 @@ impl Walk {
             self.check_clerk_is_told(index, &response).await;
         }
         true
+    }
+
+    /// True if the task asks for a new document, as it does when a newer report lifts an objection.
+    async fn lacks_new_document(&self, index: usize, car: &Value) -> bool {
+        let reasons = car["nextStep"]["reasons"].to_string();
+        reasons.contains("CORRECTION-UNCONFIRMED")
+            && list_current_documents(&self.read_case(index).await)
+                .all(|document| document["code"] != NEW_DOCUMENT)
     }
 
     /// Starts an expired car again. A refusal must name the clock, and the way on.
