@@ -233,7 +233,7 @@ impl Worker {
                     checked.push((claim, Ok(certifiable)));
                 }
                 Ok(StoredStanding::HeldByClock(tracked)) => {
-                    waiting.push((claim, tracked, clock_jump_error()))
+                    waiting.push((claim, tracked, clock_jump_error()));
                 }
                 Ok(StoredStanding::Done) => checked.push((claim, Ok(None))),
                 Err(error) => checked.push((claim, Err(error))),

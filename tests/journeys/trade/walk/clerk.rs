@@ -53,6 +53,10 @@ impl Walk {
         let number = self.last_number;
         let today = office.day_after(0);
 
+        if action.ends_with("APPLY_FOR_LICENCE") {
+            self.remove_departed_cars(&batch).await;
+        }
+
         let (path, request) = match action.trim_start_matches("TASK_ACTION_") {
             "ATTACH_DOCUMENTS" => {
                 let codes = blocking_requirements(&car["nextStep"]);
@@ -140,6 +144,18 @@ impl Walk {
             self.check_clerk_is_told(index, &response).await;
         }
         true
+    }
+
+    /// A batch keeps the place of a car that was reopened, until the clerk takes it out on its page.
+    async fn remove_departed_cars(&self, batch_path: &str) {
+        let batch = self.office.get(batch_path).await;
+        for line in items(&batch["schedule"]) {
+            let id = text(&line["caseId"]);
+            if self.office.get(&format!("/v1/cases/{id}")).await["batchId"] != batch["batchId"] {
+                let path = format!("{batch_path}:remove");
+                self.office.post(&path, json!({ "caseIds": [id] })).await;
+            }
+        }
     }
 
     /// True if the task asks for a new document, as it does when a newer report lifts an objection.

@@ -150,7 +150,7 @@ impl Walk {
 
     async fn set_after_sales_terms(&mut self, index: usize, has_terms: bool) {
         self.edit_contract(index, |contract| {
-            contract["afterSalesTerms"] = json!(has_terms)
+            contract["afterSalesTerms"] = json!(has_terms);
         })
         .await;
         let contract = self.ledger.cars[index].contract.unwrap();

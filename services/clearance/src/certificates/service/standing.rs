@@ -245,7 +245,7 @@ impl Certificates {
 
         match &car.standing {
             Standing::Suspend(change) if !was_suspended => {
-                self.store_suspension(caller, car.issued.id, change).await?
+                self.store_suspension(caller, car.issued.id, change).await?;
             }
             Standing::Suspend(_) | Standing::Reinstate(_) => {}
             _ => return Ok(()),

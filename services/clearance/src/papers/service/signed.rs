@@ -70,8 +70,10 @@ impl Papers {
                 .case_store
                 .find_cases_without_decisions(&caller.tenant, &ids)
                 .await?;
-            let in_batch = cases.iter().filter(|case| case.batch == Some(batch.id));
-            let mut cases = Vec::from_iter(in_batch);
+            let mut cases: Vec<&Case> = cases
+                .iter()
+                .filter(|case| case.batch == Some(batch.id))
+                .collect();
             cases.sort_by_key(|case| case.id);
             self.review_signed_papers(caller, &cases, Some(&mut DraftCache::default()))
                 .await
