@@ -53,7 +53,7 @@ impl Walk {
         let number = self.last_number;
         let today = office.day_after(0);
 
-        if action.ends_with("APPLY_FOR_LICENCE") {
+        if action.ends_with("APPLY_FOR_LICENCE") || action.ends_with("ENTER_LICENCE") {
             self.remove_departed_cars(&batch).await;
         }
 
