@@ -11,14 +11,17 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    pub(crate) async fn sign_in(origin: &str, token: &str) -> Self {
-        let mut session = Self {
+    pub(crate) fn anonymous(origin: &str) -> Self {
+        Self {
             client: Client::builder().redirect(Policy::none()).build().unwrap(),
             origin: origin.to_owned(),
             cookie: String::new(),
             language: "en",
-        };
+        }
+    }
 
+    pub(crate) async fn sign_in(origin: &str, token: &str) -> Self {
+        let mut session = Self::anonymous(origin);
         let signed_in = session
             .post("/console/sign-in", &format!("token={token}"))
             .await;
@@ -46,6 +49,18 @@ impl Session {
     pub(crate) async fn post(&self, path: &str, fields: &str) -> Response {
         self.post_body(path, "application/x-www-form-urlencoded", fields)
             .await
+    }
+
+    /// Sends a multipart form, and returns the page.
+    pub(crate) async fn submit_form(&self, path: &str, fields: &[(&str, &str)]) -> String {
+        let parts = fields.iter().map(|(name, value)| {
+            format!("--part\r\ncontent-disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
+        });
+        let body = parts.collect::<String>() + "--part--\r\n";
+        let response = self
+            .post_body(path, "multipart/form-data; boundary=part", &body)
+            .await;
+        response.text().await.unwrap()
     }
 
     pub(crate) async fn post_body(&self, path: &str, content_type: &str, body: &str) -> Response {

@@ -1,14 +1,18 @@
 //! A correction adds to the record, and hides nothing.
 
 mod actions;
+mod arrivals;
 pub(crate) mod car;
 mod defects;
+mod differences;
 mod exits;
 mod inspection_form;
 mod inspections;
+mod licences;
 mod methods;
 mod mileage;
 mod observers;
+mod pairs;
 mod paper_reports;
 mod readings;
 mod reference;

@@ -254,15 +254,9 @@ impl Platform {
 
     /// Sends a form with these fields to a page of the console, as a browser does.
     pub(crate) async fn submit_form(&self, path: &str, fields: &[(&str, &str)]) -> String {
-        let parts = fields.iter().map(|(name, value)| {
-            format!("--part\r\ncontent-disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
-        });
-        let request = self
-            .client
-            .post(self.url(path))
-            .header("content-type", "multipart/form-data; boundary=part")
-            .body(parts.collect::<String>() + "--part--\r\n");
-        request.send().await.unwrap().text().await.unwrap()
+        Session::anonymous(&self.server.address)
+            .submit_form(path, fields)
+            .await
     }
 
     pub(crate) async fn sign_in(&self, user: Person) -> Session {

@@ -4,7 +4,7 @@ mod clearance;
 mod inspection;
 mod mandates;
 mod other_tenants;
-mod parties;
+pub(crate) mod parties;
 mod random;
 mod registry;
 mod strangers;

@@ -54,6 +54,7 @@ mod issued;
 mod many_cars;
 mod new_rules;
 mod outage;
+mod packing_lists;
 mod pages;
 mod papers;
 mod partial_updates;

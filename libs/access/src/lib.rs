@@ -40,7 +40,7 @@ pub use identity::Identity;
 pub use issuer::{Grant, generate_key};
 pub use keys::{Jwks, KeyError};
 pub use outside::{ClaimNames, UniqueKeysJson};
-pub use policy::{Requirement, method_requirement};
+pub use policy::{Requirement, method_requirement, other_method_scope};
 pub use priority::Priority;
 pub use refusal::Refusal;
 pub use rights::IssuerLimits;

@@ -24,6 +24,13 @@ pub fn method_requirement(path: &str) -> Option<&'static Requirement> {
     TABLE.get(path)
 }
 
+/// Returns the second scope that allows a call of this method, if it has one.
+pub fn other_method_scope(path: &str) -> Option<&'static str> {
+    static TABLE: LazyLock<HashMap<String, String>> =
+        LazyLock::new(|| list_method_options("tongguan.common.v1.other_scope").collect());
+    TABLE.get(path).map(String::as_str)
+}
+
 /// Every scope that a method needs, except those that only services have.
 pub(crate) fn user_scopes<'a>() -> impl Iterator<Item = &'a str> {
     static SCOPES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
@@ -41,25 +48,33 @@ pub(crate) fn user_scopes<'a>() -> impl Iterator<Item = &'a str> {
 
 /// Builds the table of requirements. Unreadable descriptors give an empty table, which refuses every call.
 fn build_requirements_by_method() -> HashMap<String, Requirement> {
+    list_method_options("tongguan.common.v1.scope")
+        .filter_map(|(path, scope)| match scope.as_str() {
+            "public" => Some((path, Requirement::Nothing)),
+            name if name.contains('.') => Some((path, Requirement::Scope(scope))),
+            _ => None,
+        })
+        .collect()
+}
+
+/// The path of each method that sets this option, with the option's text.
+fn list_method_options(name: &str) -> impl Iterator<Item = (String, String)> {
     let pool = tongguan_api::descriptors();
-    let Some(option) = pool.get_extension_by_name("tongguan.common.v1.scope") else {
-        return HashMap::new();
-    };
+    let option = pool.get_extension_by_name(name);
 
     pool.services()
         .flat_map(|service| service.methods().collect::<Vec<_>>())
-        .filter_map(|method| {
-            let requirement = match method.options().get_extension(&option).into_owned() {
-                Value::String(scope) if scope == "public" => Requirement::Nothing,
-                Value::String(scope) if scope.contains('.') => Requirement::Scope(scope),
-                _ => return None,
-            };
-            Some((
-                format!("/{}/{}", method.parent_service().full_name(), method.name()),
-                requirement,
-            ))
+        .filter_map(move |method| {
+            let path = format!("/{}/{}", method.parent_service().full_name(), method.name());
+            match method
+                .options()
+                .get_extension(option.as_ref()?)
+                .into_owned()
+            {
+                Value::String(text) if !text.is_empty() => Some((path, text)),
+                _ => None,
+            }
         })
-        .collect()
 }
 
 #[cfg(test)]

@@ -201,6 +201,9 @@ pub enum Error {
     /// There is no exit to correct.
     #[error("this case has no recorded exit")]
     NoRecordedExit,
+    /// There is no arrival to take back.
+    #[error("this certificate has no recorded arrival")]
+    NoRecordedArrival,
     /// The state chart does not allow the step.
     #[error(transparent)]
     Illegal(#[from] IllegalTransition),
@@ -439,7 +442,7 @@ impl Error {
     pub(crate) fn licence_number_taken() -> Self {
         Self::LicenceRule {
             problems: vec![FieldFault::number_taken(
-                "the licence number is recorded for another batch",
+                "the licence number is recorded for another batch; if that was a mistake, take it back there with TakeBackLicence",
             )],
         }
     }
@@ -499,6 +502,7 @@ impl Error {
             | Self::NoOpenEntry
             | Self::NoSettledEntry
             | Self::NoRecordedExit
+            | Self::NoRecordedArrival
             | Self::NotExpired { .. }
             | Self::ExpiryHeldByClock
             | Self::BatchIllegal { .. }
@@ -573,11 +577,15 @@ fn error_reason_of_refusal(refusal: &CertificateRefusal) -> ErrorReason {
         CertificateRefusal::Reserved { .. } => ErrorReason::CertificateReserved,
         CertificateRefusal::Used
         | CertificateRefusal::RevokedOnlyAfterUse
-        | CertificateRefusal::Presented => ErrorReason::CertificateUsed,
+        | CertificateRefusal::Presented
+        | CertificateRefusal::Arrived
+        | CertificateRefusal::ArrivalTakenBack => ErrorReason::CertificateUsed,
         CertificateRefusal::NotLive { .. }
         | CertificateRefusal::ExitAfterLastDay { .. }
         | CertificateRefusal::ExpiredUnderObjection { .. } => ErrorReason::CertificateNotLive,
-        CertificateRefusal::RecordedByAuthority => ErrorReason::RecordedByAuthority,
+        CertificateRefusal::RecordedByAuthority | CertificateRefusal::ArrivedAtOtherOffice => {
+            ErrorReason::RecordedByAuthority
+        }
         CertificateRefusal::NotHeld => ErrorReason::ReservationNotHeld,
         CertificateRefusal::NotUsed => ErrorReason::CertificateNotUsed,
         CertificateRefusal::OtherCar { .. } => ErrorReason::OtherCar,

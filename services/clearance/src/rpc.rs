@@ -334,6 +334,10 @@ methods! {
             services.certificates.declaration_data(caller, certificates::wire::decode_certificate_id(&request.certificate_id)?).await?;
         record_arrival(pb::RecordArrivalRequest) -> pb::Export =>
             services.verifications.record_arrival(caller, certificates::wire::decode_arrival(request)?).await?;
+        take_back_arrival(pb::TakeBackArrivalRequest) -> pb::Export => {
+            let export = services.verifications.take_back_arrival(caller, certificates::wire::decode_arrival_to_take_back(request)?).await?;
+            export.map(pb::Export::from).unwrap_or_default()
+        };
         report_import(pb::ReportImportRequest) -> pb::Export =>
             services.verifications.report_import(caller, certificates::wire::decode_import_report(request)?).await?;
 

@@ -43,7 +43,9 @@ pub enum Error {
     #[error("organisation {0} is registered as an inspection body already")]
     BodyTaken(String),
     /// The body already has a report with this number.
-    #[error("this body has report {0:?} already")]
+    #[error(
+        "this body has report {0:?} already; a corrected or resubmitted report needs a number of its own"
+    )]
     ReportTaken(String),
     /// The body changed since it was read.
     #[error("the inspection body changed: its etag is {current}, not {requested:?}; read it again")]

@@ -250,7 +250,7 @@ impl Car<'_> {
     }
 
     /// Deregisters the vehicle, and registers the flawless one with the same engine, plate and title.
-    async fn register_under_new_vin(&mut self) {
+    pub(super) async fn register_under_new_vin(&mut self) {
         self.post(
             &self.vehicle_path(":deregister"),
             json!({ "date": today(), "reason": "OTHER" }),

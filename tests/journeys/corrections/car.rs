@@ -256,9 +256,8 @@ impl<'a> Car<'a> {
         self.attach(&printout).await;
     }
 
-    /// Supplies the report and the documents that are missing, except the maker's letter, and submits the case. Returns it once it
-    /// is decided.
-    pub(crate) async fn submit(&mut self) -> Value {
+    /// Supplies the report and the documents that are missing, except the maker's letter.
+    pub(super) async fn supply_evidence(&mut self) {
         let relies_on_paper = std::mem::take(&mut self.relies_on_paper);
         if self.reports.is_empty() && !relies_on_paper {
             self.inspect(self.write_report()).await;
@@ -280,6 +279,11 @@ impl<'a> Car<'a> {
             let request = json!({ "document": document, "replaces": replaced.map_or("", |paper| text(&paper["documentId"])) });
             self.post(&self.case_path("/documents"), request).await;
         }
+    }
+
+    /// Supplies the evidence, and submits the case. Returns it once it is decided.
+    pub(crate) async fn submit(&mut self) -> Value {
+        self.supply_evidence().await;
         self.post(
             &self.case_path(":submit"),
             json!({ "trip": self.data["trip"], "declaredFacts": self.facts }),

@@ -10,6 +10,7 @@ use crate::platform::{
 };
 
 const REASON: &str = "the clerk took the wrong line";
+const DECLARATION: &str = "940220260000000001";
 const OWN_CUSTOMS: Person = Person {
     role: Role::CustomsOfficer,
     ..OWN_OFFICER
@@ -17,29 +18,35 @@ const OWN_CUSTOMS: Person = Person {
 
 /// A car that was certified on 2 March, and whose exit on that day is recorded on 7 March.
 pub(super) async fn export_car(platform: &Platform) -> Car<'_> {
-    let declaration = "940220260000000001";
     let mut car = Car::take_on(platform, TO_KAZAKHSTAN).await;
     car.submit().await;
     car.certify().await;
-
-    let reserve = car.certificate_path(":reserve").await;
-    let reserved = platform
-        .post(CUSTOMS, &reserve, json!({ "movement": declaration }))
-        .await;
-    let consume = car.certificate_path(":consume").await;
-    let reservation = json!({ "reservationId": reserved["reservationId"] });
-    platform.post(CUSTOMS, &consume, reservation).await;
+    car.clear_at_customs().await;
 
     platform.advance_days(5);
-    let exit =
-        json!({ "date": date(2026, 3, 2), "port": "霍尔果斯", "declarationNumber": declaration });
-    platform
-        .post(CUSTOMS, &car.case_path(":recordExit"), exit)
-        .await;
+    car.record_exit(date(2026, 3, 2)).await;
     car
 }
 
 impl Car<'_> {
+    pub(super) async fn clear_at_customs(&self) {
+        let reserve = self.certificate_path(":reserve").await;
+        let reserved = self
+            .platform
+            .post(CUSTOMS, &reserve, json!({ "movement": DECLARATION }))
+            .await;
+        let consume = self.certificate_path(":consume").await;
+        let reservation = json!({ "reservationId": reserved["reservationId"] });
+        self.platform.post(CUSTOMS, &consume, reservation).await;
+    }
+
+    pub(super) async fn record_exit(&self, day: Value) {
+        let exit = json!({ "date": day, "port": "霍尔果斯", "declarationNumber": DECLARATION });
+        self.platform
+            .post(CUSTOMS, &self.case_path(":recordExit"), exit)
+            .await;
+    }
+
     async fn correct_exit(&self, officer: Person, day: u32) -> Value {
         let request = json!({ "date": date(2026, 3, day), "reason": REASON });
         let path = self.case_path(":correctExit");

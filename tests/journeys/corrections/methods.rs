@@ -85,6 +85,7 @@ const EXEMPT: [(&str, &[&str]); 14] = [
             "CorrectExit",
             "TakeBackExit",
             "RecordArrival",
+            "TakeBackArrival",
             "ReportImport",
             "RecordDeregistration",
             "BatchReportExits",

@@ -69,7 +69,7 @@ impl Car<'_> {
             .await;
     }
 
-    async fn find_reading(&self, reading_km: u32) -> Value {
+    pub(super) async fn find_reading(&self, reading_km: u32) -> Value {
         let history = self
             .platform
             .get(self.exporter, &self.case_path("/history"))
@@ -197,6 +197,30 @@ async fn company_settles_only_its_own_reading_on_a_new_file_and_it_stays_visible
         assert!(!readings.contains("disputed"), "{readings}");
         let headline = car.certify().await["headline"].to_string();
         assert!(headline.contains("SECOND_PERSON"), "{headline}");
+    }
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn reading_of_a_printout_that_the_company_settled_holds_no_later_sale() {
+    let platform = start_without_authority().await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.make_slip(Slip::OtherCarsPrintout).await;
+    car.play(Action::ReplacePrintout).await;
+    let entry = car.find_reading(HIGH_KM).await;
+    car.change_entry(OWNER, "settle", &entry).await;
+
+    for way in [
+        Reopening::OtherContract,
+        Reopening::OtherContract,
+        Reopening::NewCase,
+        Reopening::NewCase,
+    ] {
+        assert_eq!(list_objections(&car.submit().await), [""; 0]);
+        let entry = car.find_reading(HIGH_KM).await;
+        assert_eq!(entry["settled"], true);
+        assert_eq!(entry["reading"]["origin"], "PRINTOUT");
+        car.reopen(way).await;
     }
     platform.stop().await;
 }

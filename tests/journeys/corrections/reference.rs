@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-const PAGE: &str = include_str!("../../../docs/reference/corrections.md");
+pub(super) const PAGE: &str = include_str!("../../../docs/reference/corrections.md");
 
 /// The texts in backticks that look like the name of a method.
 fn list_methods(cell: &str) -> impl Iterator<Item = &str> {

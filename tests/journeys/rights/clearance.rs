@@ -13,7 +13,7 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 40] = [
+const ELSEWHERE: [&str; 41] = [
     "ReadDocumentPage",
     "MatchScans",
     "ListUnusedFiles",
@@ -40,6 +40,7 @@ const ELSEWHERE: [&str; 40] = [
     "ListSubscriptions",
     "DeleteSubscription",
     "RecordArrival",
+    "TakeBackArrival",
     "ReportImport",
     "ListYoungCars",
     "ListZeroKmCars",
@@ -48,11 +49,11 @@ const ELSEWHERE: [&str; 40] = [
     "ListOverrides",
     "GetStatistics",
     "ListExportFigures",
+    "TakeBackLicence",
     // Refused for everybody where an authority works.
     "ReportLicence",
     "CorrectReportedLicence",
     "AmendReportedLicence",
-    "TakeBackLicence",
     "CorrectReportedExit",
     "BatchTakeBackExits",
 ];

@@ -48,7 +48,7 @@ pub(super) fn day(month: u32, day: u32) -> Value {
 }
 
 /// A mandate for this agent that claims to be the holder's, valid in 2026.
-pub(super) fn mandate_for(agent: Person) -> Value {
+pub(crate) fn mandate_for(agent: Person) -> Value {
     json!({
         "kind": "KIND_MANDATE",
         "issuer": "丝途",

@@ -32,7 +32,7 @@ use tongguan_certificate::{
 use tongguan_vocabulary::{Clock, Ids};
 use uuid::Uuid;
 
-use crate::cases::domain::{Case, Event, Trip};
+use crate::cases::domain::{Case, Event};
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
@@ -59,18 +59,6 @@ pub(crate) struct CustomsInput {
     /// Unique consignment reference; if empty, the exporter's value stays.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub(crate) consignment: String,
-}
-
-impl CustomsInput {
-    /// Copies the values that customs states into the trip.
-    fn copy_into_trip(&self, trip: &mut Trip) {
-        if !self.customs_office.is_empty() {
-            trip.customs_office.clone_from(&self.customs_office);
-        }
-        if !self.consignment.is_empty() {
-            trip.consignment.clone_from(&self.consignment);
-        }
-    }
 }
 
 /// Compares the signed values with those read on the car.
@@ -216,7 +204,7 @@ impl Certificates {
                 case,
                 reservation.clone(),
             )?;
-            input.copy_into_trip(&mut case.trip);
+            case.record_customs_values(&input.customs_office, &input.consignment);
 
             let why = match input.override_reason.as_str() {
                 "" => reservation.movement,
@@ -345,6 +333,7 @@ impl Certificates {
                 .border
                 .ensure_may_change_reservation_or_use(is_authority)?;
             case.apply_event(Event::Release)?;
+            case.take_back_customs_values();
             Ok(AuditEvent::with_reason("RELEASED", &reason))
         };
 

@@ -9,6 +9,7 @@ mod late_exit;
 mod list_prefixes;
 pub(crate) mod log;
 mod lost_indexes;
+mod settled;
 #[cfg(test)]
 pub(crate) mod tests;
 
@@ -86,6 +87,18 @@ impl IssuedCertificate {
         }
     }
 
+    /// True until it is used or has ended.
+    fn is_live(&self) -> bool {
+        self.state.is_usable() || matches!(self.state, CertificateState::Suspended { .. })
+    }
+
+    /// The arrival of the car, unless it was taken back.
+    pub(crate) fn recorded_arrival(&self) -> Option<&Arrival> {
+        self.arrival
+            .as_ref()
+            .filter(|arrival| arrival.is_on_record())
+    }
+
     /// The fields in which the car differed and has not agreed since, also if an officer has accepted that.
     pub(crate) fn list_differing_fields(&self) -> Vec<String> {
         self.car
@@ -105,8 +118,7 @@ impl IssuedCertificate {
     ) -> Caveats {
         // A certificate that has ended says enough by its state.
         let used_on = self.state.used_at().map(day_in_china);
-        let is_unused =
-            self.state.is_usable() || matches!(self.state, CertificateState::Suspended { .. });
+        let is_unused = self.is_live();
         if !is_unused && used_on.is_none() {
             return Caveats::default();
         }
@@ -157,6 +169,7 @@ impl IssuedCertificate {
                     is_disputed_by_authority,
                     refused_for,
                     readings,
+                    settled_differences,
                     is_moved_by_authority: _,
                     other_countries: _,
                 },
@@ -177,6 +190,7 @@ impl IssuedCertificate {
         };
 
         self.border.readings.clone_from(readings);
+        self.border.settled_differences = *settled_differences;
         self.border.refused_for = refused_for.iter().filter(still_differs).cloned().collect();
         if *is_disputed_by_authority && !car.is_accepted() {
             self.car.differs = car.differs.iter().filter(still_differs).cloned().collect();
@@ -344,7 +358,9 @@ impl CertificateStore {
                 .bind(id)
                 .fetch_optional(pool)
                 .await)?;
-        Ok(row.map(IssuedCertificateRow::into_certificate))
+        let mut issued = row.map(IssuedCertificateRow::into_certificate);
+        self.apply_settlements(issued.as_mut_slice()).await?;
+        Ok(issued)
     }
 
     /// Like [`CertificateStore::change_certificate`], for notes such as an arrival: neither applies expiry to the state nor touches the
@@ -396,7 +412,10 @@ impl CertificateStore {
             .tenant_id
             .parse()
             .map_err(|error| storage::Error::corrupt("certificates.tenant_id", error))?;
-        Ok(Some((tenant, row.certificate.into_certificate())))
+        let mut issued = row.certificate.into_certificate();
+        self.apply_settlements(std::slice::from_mut(&mut issued))
+            .await?;
+        Ok(Some((tenant, issued)))
     }
 }
 
@@ -462,17 +481,11 @@ pub(crate) async fn save_certificate(
         set state = $3, live = $4, version = version + 1, body = $5, cose = $6, updated_at = $7
         where tenant_id = $1 and id = $2 and state <> 'DISCARDED'";
 
-    let live = matches!(
-        issued.state,
-        CertificateState::Live
-            | CertificateState::Reserved { .. }
-            | CertificateState::Suspended { .. }
-    );
     let rows = execute!(&mut *tx, |connection| sqlx::query(SAVE)
         .bind(context.tenant.as_str())
         .bind(issued.id)
         .bind(issued.state.as_str())
-        .bind(live)
+        .bind(issued.is_live())
         .bind(Json(
             issued.to_stored_body(format, || issued.record.clone())
         ))

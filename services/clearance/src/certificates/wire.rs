@@ -31,7 +31,8 @@ use verified::{decode_observed_values, encode_comparisons};
 pub(crate) use alerts::decode_country;
 pub(crate) use background::{encode_background, encode_headline};
 pub(crate) use border::{
-    decode_certificate_filter, decode_declaration_correction, decode_import_report, decode_undo_use,
+    decode_arrival_to_take_back, decode_certificate_filter, decode_declaration_correction,
+    decode_import_report, decode_undo_use,
 };
 pub(crate) use exits::{
     decode_deregistration, decode_exit, decode_exit_correction, decode_exit_to_take_back,

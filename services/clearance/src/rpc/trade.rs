@@ -607,7 +607,15 @@ impl ExportTrade for TradeHandlers {
             .await?;
         let id = decode_id("batch_id", &request.batch_id)?;
 
-        let work = self.service.take_back_licence(&caller, id);
+        let caller = self
+            .service
+            .callers
+            .switch_for_change(&caller, RecordId::Batch(id))
+            .await?;
+        let is_officer = self.service.takes_licence_back_as_officer(&caller);
+        let reason = requests::decode_reason_for_taking_back(&request.reason, is_officer)?;
+
+        let work = self.service.take_back_licence(&caller, id, &reason);
         write.run_once(Box::pin(work.map_ok(drop))).await?;
         Ok(Response::new(self.read_batch(&caller, id).await?))
     }

@@ -154,4 +154,6 @@ authority-exit-day = Day of the exit
 authority-exit-port = Port of exit, if it was wrong
 authority-take-back-exit = Take the exit back
 authority-take-back-exit-lead = Use this if the car did not leave, or the exit belongs to another car. The certificate counts as unused again, and keeps its last day. The exporter can read your reason.
+authority-take-back-arrival = Take the arrival back
+authority-take-back-arrival-lead = Use this only if the car did not leave China. The result of its import is taken back too. No car can then arrive under this certificate until Chinese customs has taken the exit back and cleared the car again. The exporter can read your reason.
 authority-cars-without-value = Cars without a price in US dollars (not in the sum)

@@ -232,6 +232,7 @@ console-case-event-car-compared = Compared with the car
 console-case-event-declaration-corrected = Declaration corrected
 console-case-event-use-undone = Use of the certificate undone
 console-case-event-arrived = Arrived abroad
+console-case-event-arrival-taken-back = Arrival taken back
 console-case-event-import-accepted = Import accepted
 console-case-event-import-refused = Import refused
 console-case-event-presented-in-other-country = Presented in another country

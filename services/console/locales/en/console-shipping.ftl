@@ -117,7 +117,6 @@ shipping-correct-licence-by-officer = Only the authority that recorded this lice
 shipping-correct-licence-used = A certificate of this licence is used, reserved or suspended. Take the exits back, or settle the suspension; then the licence can be corrected.
 shipping-take-back-licence = Take the licence back
 shipping-take-back-licence-hint = For a licence that belongs to other cars, or has wrong dates. The certificates are revoked, and the batch waits for its licence again.
-shipping-take-back-licence-official = An officer ends a wrong licence by revoking its certificates.
 shipping-done-licence-corrected = The licence number is corrected. Each valid certificate was replaced by a new one.
 shipping-done-licence-taken-back = The licence is taken back, and its certificates are revoked.
 shipping-correct-exit = Correct the exit

@@ -232,6 +232,7 @@ console-case-event-car-compared = Сверено с машиной
 console-case-event-declaration-corrected = Декларация исправлена
 console-case-event-use-undone = Использование сертификата отменено
 console-case-event-arrived = Прибыла за границу
+console-case-event-arrival-taken-back = Запись о прибытии отозвана
 console-case-event-import-accepted = Ввоз разрешён
 console-case-event-import-refused = Во ввозе отказано
 console-case-event-presented-in-other-country = Предъявлен в другой стране

@@ -154,4 +154,6 @@ authority-exit-day = 出境日期
 authority-exit-port = 出境口岸（有误时填写）
 authority-take-back-exit = 撤回出境记录
 authority-take-back-exit-lead = 适用于车辆并未出境或误记到本车的情形。证书恢复为未使用，有效期不变。企业可以看到理由。
+authority-take-back-arrival = 撤回抵达记录
+authority-take-back-arrival-lead = 仅适用于车辆并未离开中国的情形。进口结果将一并撤回。在中国海关撤回出境记录并重新放行之前，任何车辆都不能凭此证书入境。企业可以看到理由。
 authority-cars-without-value = 无美元价格的车辆（未计入金额）

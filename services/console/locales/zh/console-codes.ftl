@@ -232,6 +232,7 @@ console-case-event-car-compared = 已与实车核对
 console-case-event-declaration-corrected = 报关单已更正
 console-case-event-use-undone = 证书使用记录已撤销
 console-case-event-arrived = 已抵达目的国
+console-case-event-arrival-taken-back = 撤回抵达记录
 console-case-event-import-accepted = 目的国准予进口
 console-case-event-import-refused = 目的国拒绝进口
 console-case-event-presented-in-other-country = 证书在目的国以外的国家被出示

@@ -117,7 +117,6 @@ shipping-correct-licence-by-officer = 只有录入该许可证的主管部门可
 shipping-correct-licence-used = 该许可证下有证书已使用、已预留或已暂停。请先撤回出境报告或处理暂停事项，再更正许可证。
 shipping-take-back-licence = 撤回许可证录入
 shipping-take-back-licence-hint = 适用于录错批次或日期的情况。已签发的证书将被撤销，批次恢复为待录入许可证。
-shipping-take-back-licence-official = 如许可证有误，须由主管部门撤销其证书。
 shipping-done-licence-corrected = 许可证号已更正，有效的证书均已换发。
 shipping-done-licence-taken-back = 许可证录入已撤回，证书已撤销。
 shipping-correct-exit = 更正出境报告

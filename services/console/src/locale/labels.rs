@@ -180,6 +180,7 @@ mod tests {
             "DECLARATION_CORRECTED",
             "USE_UNDONE",
             "ARRIVED",
+            "ARRIVAL_TAKEN_BACK",
             "IMPORT_ACCEPTED",
             "IMPORT_REFUSED",
             "IMPORT_OTHER_CAR",

@@ -34,6 +34,7 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get_and_post(settlements::dismiss_findings)
         .get_and_post(exits::correct_exit)
         .get_and_post(exits::take_back_exit)
+        .get_and_post(exits::take_back_arrival)
         .get(supervision::show_supervision)
         .get(monthly_report::download_monthly_report)
         .get(visits::show_visits)

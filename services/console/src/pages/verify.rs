@@ -78,6 +78,8 @@ struct VerifyPage {
     certificate: String,
     /// Why nothing was checked.
     problem: &'static str,
+    /// True if the user has just taken an arrival back.
+    is_arrival_taken_back: bool,
     found: Option<VerificationResult>,
     seen: TypedValues,
 }
@@ -116,6 +118,7 @@ impl VerifyPage {
             layout: Layout::new(request, user, "border"),
             certificate: String::new(),
             problem: "",
+            is_arrival_taken_back: false,
             found: None,
             seen: TypedValues::default(),
         }
@@ -191,6 +194,13 @@ impl VerificationResult {
             .find(|comparison| comparison.field == field && !comparison.seen.is_empty())
     }
 
+    /// True if the car was verified on the importing side, and its arrival is on record.
+    fn shows_arrival(&self) -> bool {
+        let export = self.verification.export.as_ref();
+        self.verification.side() == Side::Import
+            && export.is_some_and(|export| export.arrival_time.is_some())
+    }
+
     /// Waived steps and changed facts.
     fn notes(&self, locale: &Locale) -> Vec<String> {
         self.headline
@@ -226,6 +236,7 @@ pub(super) async fn show_public_form(
 pub(super) async fn show_officers_form(_: address::Border, public: PublicContext) -> Page {
     let mut page = VerifyPage::new(&public.request, public.identify_user().await?);
     public.request.field("vin").clone_into(&mut page.seen.vin);
+    page.is_arrival_taken_back = public.request.field("done") == "arrival";
     Ok(render_page(&page))
 }
 

@@ -215,6 +215,8 @@ fn rpc_name_for_case_action(action: &str) -> &str {
         "DECLARATION_CORRECTED" => "CorrectDeclaration",
         "PRESENTED_IN_OTHER_COUNTRY" => "VerifyCertificate",
         "ARRIVED" => "RecordArrival",
+        "ARRIVAL_TAKEN_BACK" => "TakeBackArrival",
+        "LICENCE_TAKEN_BACK" => "TakeBackLicence",
         "IMPORT_ACCEPTED" | "IMPORT_REFUSED" | "IMPORT_OTHER_CAR" => "ReportImport",
         "INVALIDATED" => "InvalidateCertificate",
         "CERTIFICATE_AMENDED" => "AmendCertificate",

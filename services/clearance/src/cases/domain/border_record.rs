@@ -3,6 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+use super::car_history::CustomsDifference;
 
 /// Result of customs comparing cars with a certificate.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -73,6 +76,17 @@ pub struct BorderRecord {
     /// Countries other than the destination whose officers had the certificate.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub other_countries: BTreeSet<String>,
+    /// How many differences a settlement has ended. The next one gets another id by it.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub settled_differences: u32,
+}
+
+#[expect(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "serde passes a reference"
+)]
+fn is_zero(count: &u32) -> bool {
+    *count == 0
 }
 
 /// The values that an officer read on a car, as far as they differ from its certificate.
@@ -118,5 +132,32 @@ impl BorderRecord {
             seen_by_authority,
             stops_car,
         })
+    }
+
+    /// The open difference that an authority saw, as an entry of the car's history.
+    pub fn to_customs_difference(
+        &self,
+        car: &CarComparison,
+        case: Uuid,
+        is_certificate_live: bool,
+    ) -> Option<CustomsDifference> {
+        let fields = self.open_difference(car)?.seen_by_authority;
+        (!fields.is_empty()).then_some(CustomsDifference {
+            case,
+            fields,
+            settled_before: self.settled_differences,
+            is_certificate_live,
+        })
+    }
+
+    /// Ends the difference that an authority saw, because it was settled.
+    pub fn end_settled_difference(&mut self, car: &mut CarComparison) {
+        if let Some(difference) = self.open_difference(car) {
+            let settled = difference.seen_by_authority.iter();
+            car.record_results(settled.map(|field| (field.as_str(), Some(true))));
+        }
+        self.refused_for.clear();
+        self.is_disputed_by_authority &= !car.has_no_difference();
+        self.settled_differences += 1;
     }
 }

@@ -58,6 +58,8 @@ pub struct CustomsDifference {
     pub case: Uuid,
     /// The names of the fields.
     pub fields: BTreeSet<String>,
+    /// How many earlier differences of that certificate were settled.
+    pub settled_before: u32,
     /// True while customs can still compare the car with that certificate.
     pub is_certificate_live: bool,
 }
@@ -190,6 +192,7 @@ impl CarHistory {
             .flat_map(list_readings_of_drop)
             .chain(earlier().flat_map(|evidence| evidence.readings.iter().cloned()))
             .filter(|entry| entry.origin == ReadingOrigin::RepairRecords)
+            .filter(|entry| !self.is_copy_of_printout(present, entry))
             .filter(|entry| settled.covers(&entry.reading));
 
         let submitted_mileages = self.list_submitted_mileages(present);

@@ -1,6 +1,7 @@
 //! The case of one vehicle and one destination: the aggregate that every write loads, changes and stores.
 
 mod agents;
+mod customs_values;
 mod deregistration;
 mod disputes;
 mod expiry;
@@ -17,6 +18,7 @@ use time::{Date, OffsetDateTime};
 use tongguan_vocabulary::{Country, PartialDate, Tenant, Vin};
 use uuid::Uuid;
 
+pub use self::customs_values::CustomsValues;
 use super::blocker::ExportBlocker;
 use super::correction::{Correction, PastSubmission};
 use super::decision::{Decision, DecisionOutcome};
@@ -194,6 +196,9 @@ pub struct Case {
     pub has_attested_arrival: bool,
     /// The planned trip.
     pub trip: Trip,
+    /// What the exporter stated in the trip, while a reservation's values stand in their place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exporters_customs_values: Option<CustomsValues>,
     /// True from a change of the trip, the buyer or the price until the case has been judged for it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_unjudged_trip: bool,
@@ -375,6 +380,7 @@ impl Case {
             provenance: None,
             by_authority: std::collections::BTreeSet::new(),
             has_attested_arrival: false,
+            exporters_customs_values: None,
             trip,
             has_unjudged_trip: false,
             declared,

@@ -66,6 +66,8 @@ pub enum Ground {
     DocumentAdded { code: String },
     /// The exporter removed a document.
     DocumentRemoved { code: String },
+    /// The exporter changed the commodity code or a fact of the car.
+    CarUpdated,
     /// A stop that the decision names was lifted.
     StopLifted,
     /// A later release stored a ground that this one does not know.
@@ -153,6 +155,7 @@ impl fmt::Display for Ground {
             ),
             Self::DocumentAdded { code } => write!(out, "the document {code} was added"),
             Self::DocumentRemoved { code } => write!(out, "the document {code} was removed"),
+            Self::CarUpdated => write!(out, "the commodity code or a fact of the car was changed"),
             Self::StopLifted => write!(out, "a stop of the car was lifted"),
             Self::Unknown => write!(out, "the evidence changed after the decision"),
         }

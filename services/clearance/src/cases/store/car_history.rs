@@ -140,18 +140,8 @@ impl CaseStore {
         let mut records = CustomsRecords::default();
         for row in rows {
             let ComparedCertificate { car, border } = row.body.0;
-            let fields = border
-                .open_difference(&car)
-                .map(|difference| difference.seen_by_authority);
-            records
-                .differences
-                .extend(fields.filter(|fields| !fields.is_empty()).map(|fields| {
-                    CustomsDifference {
-                        case,
-                        fields,
-                        is_certificate_live: row.live,
-                    }
-                }));
+            let difference = border.to_customs_difference(&car, case, row.live);
+            records.differences.extend(difference);
             records
                 .readings
                 .extend(border.readings.into_iter().map(|reading| CustomsReading {

@@ -1,5 +1,7 @@
 //! The settlements of cars' entries, and the reopenings that took settlements back.
 
+use std::collections::BTreeSet;
+
 use tongguan_storage::{Result, Tx, build_query, chunks, execute, push_list};
 use tongguan_vocabulary::evidence::FindingKind;
 use tongguan_vocabulary::{Tenant, Vin};
@@ -42,11 +44,7 @@ fn holds_for(tenant: &Tenant, realm: &str) -> bool {
 }
 
 impl CaseStore {
-    pub(super) async fn list_settlements(
-        &self,
-        tenant: &Tenant,
-        vins: &[Vin],
-    ) -> Result<Vec<Settlement>> {
+    async fn read_settlement_rows(&self, vins: &[Vin]) -> Result<Vec<SettlementRow>> {
         const READ: &str = "select vin, realm, entry, finding from settlements where vin in (";
 
         let mut rows = Vec::new();
@@ -61,7 +59,21 @@ impl CaseStore {
             )?;
             rows.extend(found);
         }
+        Ok(rows)
+    }
 
+    /// The ids of these cars' settled entries, for entries whose id names their case.
+    pub(crate) async fn list_settled_entries(&self, vins: &[Vin]) -> Result<BTreeSet<String>> {
+        let rows = self.read_settlement_rows(vins).await?;
+        Ok(rows.into_iter().map(|row| row.entry).collect())
+    }
+
+    pub(crate) async fn list_settlements(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Result<Vec<Settlement>> {
+        let rows = self.read_settlement_rows(vins).await?;
         Ok(rows
             .into_iter()
             .filter(|row| holds_for(tenant, &row.realm))

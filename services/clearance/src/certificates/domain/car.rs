@@ -229,6 +229,9 @@ pub struct Arrival {
     /// Tenant and name of the office that recorded it; empty if unknown.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub office: String,
+    /// True if that name is an organisation's, and false if it is one officer's.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_organisation: bool,
     /// Time of the presentation.
     pub at: OffsetDateTime,
     /// Country from the officer's token; empty if the token names none.
@@ -236,6 +239,17 @@ pub struct Arrival {
     /// Latest import result reported for the car.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub imported: Option<ImportResult>,
+    /// When the office took the arrival back. The certificate still counts as presented until its
+    /// use is taken back too, so that no second car enters under it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taken_back_at: Option<OffsetDateTime>,
+}
+
+impl Arrival {
+    /// True unless it was taken back.
+    pub fn is_on_record(&self) -> bool {
+        self.taken_back_at.is_none()
+    }
 }
 
 /// Import result reported by customs of the destination country.

@@ -115,6 +115,19 @@ pub enum CertificateRefusal {
     /// The certificate was presented on arrival.
     #[error("the certificate was already presented on arrival")]
     Presented,
+    /// The car's arrival is on record, so it has left.
+    #[error(
+        "the certificate was presented on arrival: if the car did not arrive, the office abroad first calls TakeBackArrival"
+    )]
+    Arrived,
+    /// An arrival under the certificate was taken back, and its use was not.
+    #[error(
+        "an arrival under the certificate was taken back: no car can arrive under it until Chinese customs has taken the exit back and cleared the car again"
+    )]
+    ArrivalTakenBack,
+    /// The caller is not of the office that recorded the arrival.
+    #[error("another office recorded the arrival, and only its officers can take it back")]
+    ArrivedAtOtherOffice,
     /// An officer of an authority recorded it, and the caller is none.
     #[error(
         "an authority recorded this, and only its officers can change it: ask that customs office"

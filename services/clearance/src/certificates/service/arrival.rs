@@ -1,5 +1,7 @@
-//! Customs of the destination country records that a certificate was presented with its car.
+//! Customs of the destination country records that a certificate was presented with its car, or
+//! takes that back.
 
+use time::OffsetDateTime;
 use tongguan_access::{Caller, Role};
 use tongguan_certificate::{Reason, SeenOnCar, Side};
 use tongguan_vocabulary::FieldFault;
@@ -7,7 +9,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::abroad::{caller_country, ensure_not_stolen};
-use super::requests::ArrivalRequest;
+use super::requests::{ArrivalRequest, CertificateActionRequest};
 use super::reservations::office_name;
 use super::verified::{ExportRecord, PresentedCertificate, Verification, Verifications};
 use crate::cases::domain::Case;
@@ -59,19 +61,18 @@ impl Verifications {
         let idempotency =
             self.callers
                 .idempotent_request(caller, "RecordArrival", &request_id, &(id, &seen));
-        let country = caller.region.clone().unwrap_or_default();
+        let arrival = build_arrival(caller, context.at);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            if issued.arrival.is_some() {
-                return Err(CertificateRefusal::Presented.into());
+            match &issued.arrival {
+                Some(earlier) if earlier.is_on_record() => {
+                    return Err(CertificateRefusal::Presented.into());
+                }
+                Some(_) => return Err(CertificateRefusal::ArrivalTakenBack.into()),
+                None => {}
             }
             case.has_attested_arrival = is_attested;
-            issued.arrival = Some(Arrival {
-                office: office_name(caller),
-                at: context.at,
-                country: country.clone(),
-                imported: None,
-            });
-            Ok(AuditEvent::with_reason("ARRIVED", &country).with_certificate(issued.id))
+            issued.arrival = Some(arrival.clone());
+            Ok(AuditEvent::with_reason("ARRIVED", &arrival.country).with_certificate(issued.id))
         };
 
         let issued = self
@@ -79,6 +80,48 @@ impl Verifications {
             .change_certificate_notes(&idempotency, &context, id, &change)
             .await?;
         ExportRecord::from_certificate(&issued).ok_or(Error::CertificateNotUsed)
+    }
+
+    /// Takes back the arrival of a car that did not arrive, and the result of its import. Returns
+    /// no export if the certificate was revoked after its use.
+    #[tracing::instrument(skip_all)]
+    pub(crate) async fn take_back_arrival(
+        &self,
+        caller: &Caller,
+        request: CertificateActionRequest,
+    ) -> Result<Option<ExportRecord>, Error> {
+        let CertificateActionRequest {
+            request_id,
+            certificate_id: id,
+            reason,
+        } = request;
+        let caller = &self.authorize_importing_office(caller, id).await?;
+
+        let context = self.callers.change_context(caller);
+        let idempotency =
+            self.callers
+                .idempotent_request(caller, "TakeBackArrival", &request_id, &(id, &reason));
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            let arrival = issued
+                .arrival
+                .as_mut()
+                .filter(|arrival| arrival.is_on_record());
+            let arrival = arrival.ok_or(Error::NoRecordedArrival)?;
+            if !is_recording_office(caller, arrival, case) {
+                return Err(CertificateRefusal::ArrivedAtOtherOffice.into());
+            }
+
+            arrival.taken_back_at = Some(context.at);
+            arrival.imported = None;
+            case.has_attested_arrival = false;
+            Ok(AuditEvent::with_reason("ARRIVAL_TAKEN_BACK", &reason).with_certificate(issued.id))
+        };
+
+        let issued = self
+            .store
+            .change_certificate_notes(&idempotency, &context, id, &change)
+            .await?;
+        Ok(ExportRecord::from_certificate(&issued))
     }
 
     /// Verifies a certificate on the importing side, in the caller's country.
@@ -131,6 +174,33 @@ impl Verifications {
         (!owner.is_sandbox() && (is_importing_customs || is_authority))
             .then(|| caller.acting_in_tenant(owner.clone()))
     }
+}
+
+/// The arrival that the caller's office records now.
+pub(super) fn build_arrival(caller: &Caller, at: OffsetDateTime) -> Arrival {
+    Arrival {
+        office: office_name(caller),
+        by_organisation: caller.organisation.is_some(),
+        at,
+        country: caller.region.clone().unwrap_or_default(),
+        imported: None,
+        taken_back_at: None,
+    }
+}
+
+/// If the arrival names no organisation, its office is all officers of that tenant and country.
+/// `caller` must already act within the owning tenant.
+fn is_recording_office(caller: &Caller, arrival: &Arrival, case: &Case) -> bool {
+    if arrival.by_organisation {
+        return arrival.office == office_name(caller);
+    }
+
+    let is_same_tenant = match arrival.office.split_once('/') {
+        Some((tenant, _)) => tenant == caller.home_tenant().as_str(),
+        // Early versions stored no office.
+        None => caller.office.is_some() || !case.has_attested_arrival,
+    };
+    is_same_tenant && arrival.country == caller.region.as_deref().unwrap_or_default()
 }
 
 /// Converts a failed verification abroad into the error that tells customs why the arrival cannot be recorded.

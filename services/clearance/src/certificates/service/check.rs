@@ -97,7 +97,7 @@ impl Certificates {
         }
         let is_open = match issued.state {
             CertificateState::Used { .. }
-                if witness != Witness::Tenant && issued.arrival.is_none() =>
+                if witness != Witness::Tenant && issued.recorded_arrival().is_none() =>
             {
                 let cases = self
                     .case_store
@@ -117,14 +117,15 @@ impl Certificates {
         let idempotency = self
             .callers
             .idempotent_request(caller, "CheckCertificate", "", &());
-        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            issued.border.record_comparison(
-                &mut issued.car,
+        let change = |stored: &mut IssuedCertificate, case: &mut Case| {
+            stored.adopt_settlement(&issued);
+            stored.border.record_comparison(
+                &mut stored.car,
                 &comparisons,
                 witness,
                 case.version + 1,
             );
-            Ok(build_comparison_event(issued))
+            Ok(build_comparison_event(stored))
         };
 
         let issued = self

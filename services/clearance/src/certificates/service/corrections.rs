@@ -74,7 +74,7 @@ impl Certificates {
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
             let event = AuditEvent::with_reason("USE_UNDONE", &reason).with_certificate(issued.id);
 
-            let is_past_use = case.state != State::Reserved || issued.arrival.is_some();
+            let is_past_use = case.state != State::Reserved || issued.recorded_arrival().is_some();
             if may_annul
                 && is_past_use
                 && case.certificate == Some(issued.id)
@@ -84,9 +84,6 @@ impl Certificates {
                 return Ok(event);
             }
 
-            if issued.arrival.is_some() {
-                return Err(CertificateRefusal::Presented.into());
-            }
             issued.undo_use(case, context.at)?;
             issued
                 .border
@@ -108,10 +105,16 @@ impl IssuedCertificate {
     /// Makes a used certificate live again. Problems that were found after the use were only recorded, and now suspend it.
     pub(super) fn undo_use(
         &mut self,
-        case: &Case,
+        case: &mut Case,
         at: OffsetDateTime,
     ) -> Result<(), CertificateRefusal> {
+        if self.recorded_arrival().is_some() {
+            return Err(CertificateRefusal::Arrived);
+        }
+
+        self.arrival = None;
         self.state = self.state.undo_use()?;
+        case.take_back_customs_values();
         if let Some(why) = &case.suspended_because {
             self.state = self.state.suspend(why, at)?;
         }

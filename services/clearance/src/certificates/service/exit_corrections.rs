@@ -96,7 +96,7 @@ impl Certificates {
         }
 
         let arrived_on = issued
-            .and_then(|issued| issued.arrival.as_ref())
+            .and_then(IssuedCertificate::recorded_arrival)
             .map(|arrival| day_in_china(arrival.at));
         let next_step_on = arrived_on.into_iter().chain(case.deregistered).min();
         if let Some(latest) = next_step_on.filter(|latest| *latest < day) {

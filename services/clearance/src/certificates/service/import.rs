@@ -5,13 +5,12 @@ use time::OffsetDateTime;
 use tongguan_access::Caller;
 use tongguan_certificate::{Reason, SeenOnCar};
 
-use super::arrival::verification_to_error;
+use super::arrival::{build_arrival, verification_to_error};
 use super::requests::ImportReportRequest;
-use super::reservations::office_name;
 use super::verified::{ExportRecord, Verifications};
 use crate::cases::domain::Case;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::car::{Arrival, ImportResult};
+use crate::certificates::domain::car::ImportResult;
 use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -83,11 +82,11 @@ impl Verifications {
         let idempotency =
             self.callers
                 .idempotent_request(caller, "ReportImport", &request_id, &(id, &report));
-        let country = caller.region.clone().unwrap_or_default();
+        let presentation = build_arrival(caller, context.at);
         let outcome = report.outcome;
         let reported_reason = report.reason;
         let at = context.at;
-        let change = |issued: &mut IssuedCertificate, _: &mut Case| {
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
             let kind = match outcome {
                 ImportOutcome::Accepted => "IMPORT_ACCEPTED",
                 ImportOutcome::Refused => "IMPORT_REFUSED",
@@ -95,16 +94,15 @@ impl Verifications {
             };
 
             if !is_other_car {
-                let arrival = issued.arrival.get_or_insert_with(|| Arrival {
-                    office: office_name(caller),
-                    at: context.at,
-                    country: country.clone(),
-                    imported: None,
-                });
+                let arrival = issued.arrival.get_or_insert_with(|| presentation.clone());
                 // Only the country where the car arrived may report the result.
-                if arrival.country != country {
+                if arrival.country != presentation.country {
                     return Err(CertificateRefusal::Presented.into());
                 }
+                if !arrival.is_on_record() {
+                    return Err(CertificateRefusal::ArrivalTakenBack.into());
+                }
+                case.has_attested_arrival |= caller.office.is_some();
                 arrival.imported = Some(ImportResult {
                     accepted: outcome == ImportOutcome::Accepted,
                     reason: reported_reason.clone(),

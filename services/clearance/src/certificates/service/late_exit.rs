@@ -44,6 +44,7 @@ impl Certificates {
             self.ensure_own_word_suffices(caller, case, &exit).await?;
         }
 
+        let copy = self.get_certificate(caller, certificate_id).await?;
         let context = self.callers.change_context(caller);
         let is_real_issuer = !self.issuer.simulated;
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
@@ -56,6 +57,7 @@ impl Certificates {
             }
 
             // An authority records a fact here, so an open difference stays open and refuses nothing.
+            issued.adopt_settlement(&copy);
             issued.border.record_mover(is_authority)?;
             if !is_authority {
                 issued.border.ensure_car_may_pass(&issued.car)?;

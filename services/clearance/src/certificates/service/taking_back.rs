@@ -6,7 +6,6 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::sources::ExportStep;
 use crate::cases::domain::{Case, State};
 use crate::cases::store::AuditEvent;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
@@ -15,27 +14,30 @@ use crate::error::Error;
 use crate::licences::domain::Batch;
 
 impl Certificates {
-    /// Revokes the certificates of a licence, and makes its batch wait for a licence again.
+    /// Revokes the certificates of a licence, and makes its batch wait for a licence again, if
+    /// `check` accepts each of its cases.
     pub(crate) async fn take_back_licence(
         &self,
         caller: &Caller,
         batch: Uuid,
+        reason: &str,
+        check: &(dyn Fn(&Case) -> Result<(), Error> + Sync),
     ) -> Result<Batch, Error> {
-        const REASON: &str = "the licence was entered by mistake";
+        const REVOKED_BECAUSE: &str = "the licence was entered by mistake";
 
         let context = self.callers.change_context(caller);
         let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-            if case.by_authority.contains(&ExportStep::Licence) {
-                return Err(CertificateRefusal::RecordedByAuthority.into());
-            }
+            check(case)?;
 
-            let mut event = AuditEvent::new("LICENCE_TAKEN_BACK");
+            let mut event = AuditEvent::with_reason("LICENCE_TAKEN_BACK", reason);
             if let Some(issued) = issued {
                 issued.state.ensure_live()?;
-                issued.state = CertificateState::revoked(REASON, context.at);
+                issued.state = CertificateState::revoked(REVOKED_BECAUSE, context.at);
                 event = event.with_certificate(issued.id);
             }
-            case.take_back_licence();
+            if !case.state.is_closed() {
+                case.take_back_licence();
+            }
             Ok(event)
         };
         self.store.take_back_licence(&context, batch, &change).await
@@ -74,8 +76,8 @@ impl Certificates {
     ) -> Result<(), Error> {
         let context = self.callers.change_context(caller);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            if issued.arrival.is_some() {
-                return Err(CertificateRefusal::Presented.into());
+            if issued.recorded_arrival().is_some() {
+                return Err(CertificateRefusal::Arrived.into());
             }
             check(case)?;
             if case.state == State::Deregistered {

@@ -135,7 +135,7 @@ impl Verification {
             && self
                 .exported
                 .as_ref()
-                .is_some_and(|export| export.arrival.is_none());
+                .is_some_and(|export| export.arrival.iter().all(|arrival| !arrival.is_on_record()));
         !self.caveats.is_banned_after_use
             && (self.report.verdict.allows_passage() || side.is_none() && on_its_way)
     }
@@ -232,7 +232,7 @@ impl Verifications {
         // Export and reservation are returned only for a certificate with a valid signature.
         let is_genuine = report.record.is_some();
         let exported = stored.filter(|_| is_genuine);
-        let arrival = exported.and_then(|issued| issued.arrival.as_ref());
+        let arrival = exported.and_then(IssuedCertificate::recorded_arrival);
         let own_office = caller
             .zip(case.as_ref())
             .and_then(|(caller, (owner, _))| self.act_as_importing_office(caller, owner))

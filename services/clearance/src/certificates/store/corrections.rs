@@ -3,7 +3,7 @@
 use tongguan_storage::{
     IdempotentRequest, Result, Tx, build_query, chunks, push_list, transaction,
 };
-use tongguan_vocabulary::{FieldFault, Tenant};
+use tongguan_vocabulary::{FieldFault, Tenant, day_in_china};
 use uuid::Uuid;
 
 use super::{CaseAndCertificateChange, CertificateChange, CertificateStore, IssuedCertificate};
@@ -127,15 +127,18 @@ impl CertificateStore {
             let mut dropped = Vec::new();
             for mut tracked in lock_cases(tx, tenant, &ids, &[]).await? {
                 let case = &mut tracked.case;
-                if case.state.is_closed() {
+                let is_closed = case.state.is_closed();
+                if is_closed {
                     dropped.push(case.id);
-                    continue;
                 }
-                if case.batch != Some(id) {
+                // A closed case has left the batch, but its history must name the correction too.
+                let number = case.licence.as_ref().map(|licence| &licence.number);
+                let had_licence = number == batch.licence.as_ref().map(|licence| &licence.number);
+                if case.batch != Some(id) && !(is_closed && had_licence) {
                     continue;
                 }
 
-                let mut issued = match case.certificate {
+                let mut issued = match case.certificate.filter(|_| !is_closed) {
                     Some(certificate) => {
                         certificates::read_certificate(tx, tenant, certificate).await?
                     }
@@ -148,6 +151,10 @@ impl CertificateStore {
                 let event = change(case, issued.as_mut())?;
                 if let Some(issued) = &issued {
                     certificates::save_certificate(tx, self.format, context, issued).await?;
+                }
+                if !is_closed {
+                    // The day of the wrong licence may have moved that of the application.
+                    case.applied_on = case.applied_on.max(batch.submitted_at.map(day_in_china));
                 }
                 write_case(tx, self.format, context, &mut tracked, event, None).await?;
             }
@@ -170,10 +177,14 @@ impl CertificateStore {
         id: Uuid,
         change: CertificateChange<'_>,
     ) -> Result<IssuedCertificate, Error> {
+        let tenant = &context.tenant;
+        let copy = self.find_certificate(tenant, id).await?;
+        let copy = copy.ok_or(Error::CertificateNotFound { id })?;
+
         answer_once!("certificate", self.db, idempotency, |tx| {
-            let tenant = &context.tenant;
             let (mut tracked, mut issued) =
                 certificates::lock_case_and_certificate(tx, tenant, id).await?;
+            issued.adopt_settlement(&copy);
             let event = change(&mut issued, &mut tracked.case)?;
             certificates::save_certificate(tx, self.format, context, &issued).await?;
             write_case(tx, self.format, context, &mut tracked, event, None).await?;

@@ -82,6 +82,7 @@ impl CertificateStore {
             certificates.extend(rows.into_iter().map(IssuedCertificateRow::into_certificate));
         }
 
+        self.apply_settlements(&mut certificates).await?;
         certificates.sort_by_key(|issued| std::cmp::Reverse((issued.issued_at, issued.log_index)));
         Ok(certificates)
     }

@@ -103,10 +103,24 @@ pub(crate) fn decode_declaration_correction(
 pub(crate) fn decode_undo_use(
     message: pb::UndoUseRequest,
 ) -> Result<CertificateActionRequest, Invalid> {
+    decode_action(message.request_id, &message.certificate_id, &message.reason)
+}
+
+pub(crate) fn decode_arrival_to_take_back(
+    message: pb::TakeBackArrivalRequest,
+) -> Result<CertificateActionRequest, Invalid> {
+    decode_action(message.request_id, &message.certificate_id, &message.reason)
+}
+
+fn decode_action(
+    request_id: String,
+    certificate_id: &str,
+    reason: &str,
+) -> Result<CertificateActionRequest, Invalid> {
     let mut violations = Violations::default();
-    let request_id = decode_request_id(&mut violations, message.request_id);
-    let id = decode_traced_certificate_id(&mut violations, &message.certificate_id);
-    let reason = decode_reason(&mut violations, &message.reason, 10);
+    let request_id = decode_request_id(&mut violations, request_id);
+    let id = decode_traced_certificate_id(&mut violations, certificate_id);
+    let reason = decode_reason(&mut violations, reason, 10);
     violations.finish()?;
     Ok(CertificateActionRequest {
         request_id,

@@ -98,6 +98,10 @@ fn advise(verification: &pb::Verification) -> (&'static str, &'static str) {
         .export
         .as_ref()
         .is_some_and(|export| export.import_report_time.is_some());
+    let is_arrival_taken_back = verification
+        .export
+        .as_ref()
+        .is_some_and(|export| export.arrival_take_back_time.is_some());
     let mut warnings = verification.warnings.iter();
     let is_vin_mistyped = warnings.any(|warning| warning.code == super::warnings::VIN_MISTYPED);
     match verification.verdict() {
@@ -148,6 +152,10 @@ fn advise(verification: &pb::Verification) -> (&'static str, &'static str) {
             "",
             "Customs has cleared a car under it, so no other may leave. If your office did, CheckCertificate says whether \
              RecordExit is still due. If the car is arriving abroad, ask again with SIDE_IMPORT.",
+        ),
+        Verdict::Used if is_arrival_taken_back => (
+            "",
+            "An arrival under it was taken back. Refuse the car until Chinese customs has taken the exit back and cleared it again.",
         ),
         Verdict::Used => (
             "",

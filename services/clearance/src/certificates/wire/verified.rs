@@ -184,14 +184,14 @@ pub(super) fn encode_comparisons(compared: &[Comparison]) -> Vec<pb::Comparison>
 
 impl From<ExportRecord> for pb::Export {
     fn from(exported: ExportRecord) -> Self {
-        let (arrival_time, arrival_country, imported) = match exported.arrival {
-            Some(arrival) => (
-                Some(wire::timestamp(arrival.at)),
-                arrival.country,
-                arrival.imported,
-            ),
-            None => (None, String::new(), None),
-        };
+        let taken_back_at = exported
+            .arrival
+            .as_ref()
+            .and_then(|arrival| arrival.taken_back_at);
+        let arrival = exported.arrival.filter(|_| taken_back_at.is_none());
+        let imported = arrival
+            .as_ref()
+            .and_then(|arrival| arrival.imported.clone());
         let outcome = match &imported {
             None => pb::ImportOutcome::Unspecified,
             Some(imported) if imported.accepted => pb::ImportOutcome::Accepted,
@@ -201,8 +201,9 @@ impl From<ExportRecord> for pb::Export {
         Self {
             clear_time: Some(wire::timestamp(exported.at)),
             declaration_number: exported.declaration,
-            arrival_time,
-            arrival_country,
+            arrival_time: arrival.as_ref().map(|arrival| wire::timestamp(arrival.at)),
+            arrival_country: arrival.map(|arrival| arrival.country).unwrap_or_default(),
+            arrival_take_back_time: taken_back_at.map(wire::timestamp),
             import_outcome: outcome.into(),
             import_report_time: imported
                 .as_ref()

@@ -216,6 +216,29 @@ impl IssueHistory {
             .collect()
     }
 
+    /// The cars that a packing list must have because its invoice has changed. `None` if it has
+    /// them, and for a list that was issued for only a part of an invoice.
+    pub fn find_cars_of_changed_invoice(&self, list: &IssuedPaper) -> Option<Vec<Uuid>> {
+        if list.kind != Kind::PackingList || list.latest.is_part_of_invoices {
+            return None;
+        }
+        let has_its_number = |paper: &&IssuedPaper| paper.mark.number == list.mark.number;
+        let invoice = self.live_papers(Kind::Invoice).find(has_its_number)?;
+
+        // A list with a typed number can be a part without saying so.
+        let was_whole = invoice.prints.iter().any(|stored| {
+            has_same_cases(&self.cars.current_cases(&stored.print.case_ids), &list.cars)
+        });
+        let is_packed_elsewhere = |id: &Uuid| {
+            let mut lists = self.live_papers(Kind::PackingList);
+            !list.cars.contains(id) && lists.any(|other| other.cars.contains(id))
+        };
+        let mut cars = self.remaining_cars(invoice);
+        cars.retain(|id| !is_packed_elsewhere(id));
+
+        (was_whole && !cars.is_empty() && !has_same_cases(&cars, &list.cars)).then_some(cars)
+    }
+
     /// True if a paper still has a car whose sale has ended.
     pub fn has_ended_sale(&self, paper: &IssuedPaper) -> bool {
         paper.cars.iter().any(|id| self.cars.has_ended(*id))

@@ -146,7 +146,7 @@ impl IssueHistory {
                 .is_empty()
         {
             Ok(IssuePlan::Unchanged(paper))
-        } else if *intent == IssueIntent::Issue {
+        } else if *intent == IssueIntent::Issue && !self.brings_list_up_to_date(paper, print) {
             Err(IssueObstacle::OnOtherPapers(vec![
                 self.find_overlap(paper, &print.case_ids),
             ]))
@@ -261,10 +261,19 @@ impl IssueHistory {
 
         self.find_paper_of_sale(with_number.clone(), print)
             .or_else(|| {
-                with_number
-                    .find(|paper| kind != Kind::PackingList && self.has_the_rest(paper, print))
+                with_number.find(|paper| match kind {
+                    Kind::PackingList => self.brings_list_up_to_date(paper, print),
+                    _ => self.has_the_rest(paper, print),
+                })
             })
             .or_else(|| self.find_paper_of_sale(self.live_papers(kind), print))
+    }
+
+    /// True if a print has the cars that the changed invoice of this packing list has.
+    fn brings_list_up_to_date(&self, list: &IssuedPaper, print: &PrintedPaper) -> bool {
+        let cars = self.cars.current_cases(&print.case_ids);
+        self.find_cars_of_changed_invoice(list)
+            .is_some_and(|of_invoice| has_same_cases(&of_invoice, &cars))
     }
 
     /// The paper for the cars of a print or for its batch, or one from which the other cars have dropped out.

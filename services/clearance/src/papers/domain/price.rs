@@ -91,27 +91,36 @@ pub fn restate_price(case: &mut Case, entered: &mut EnteredValues, price: Price)
 
     let currency = printed.get(CURRENCY).unwrap_or("USD");
     let is_in_dollars = currency == "USD";
-    let declared_value =
-        (is_in_dollars && case.trip.value_usd > 0).then(|| case.trip.value_usd.to_string());
-    let old = printed
-        .get(PRICE)
-        .or(declared_value.as_deref())
-        .unwrap_or("—");
     let amount = price.to_string();
-    if is_same_value(old, &amount) {
-        return None;
-    }
+    // The old value in dollars does not hold for another amount in another currency.
+    let value_usd = if is_in_dollars {
+        price.hundredths / 100
+    } else {
+        0
+    };
+
+    // Customs reads the case, and papers may print an entered price. Each must get the new one.
+    let declared = declared_price(case).filter(|declared| declared.currency == currency);
+    let has_value = is_in_dollars && case.trip.value_usd > 0;
+    let on_record = match declared {
+        Some(declared) if !has_value || !is_same_value(&declared.amount, &amount) => {
+            declared.amount
+        }
+        // The value has no cents, so only a declared price can confirm those.
+        Some(declared) if case.trip.value_usd == value_usd => declared.amount,
+        _ if has_value => case.trip.value_usd.to_string(),
+        _ => "—".to_owned(),
+    };
+    let old = [Some(on_record.as_str()), printed.get(PRICE)]
+        .into_iter()
+        .flatten()
+        .find(|old| !is_same_value(old, &amount))?;
 
     case.declared.extend([
         (Fact::Price.name().to_owned(), price.to_number().into()),
         (Fact::Currency.name().to_owned(), currency.into()),
     ]);
-    // The old value in dollars does not hold for another amount in another currency.
-    case.trip.value_usd = if is_in_dollars {
-        price.hundredths / 100
-    } else {
-        0
-    };
+    case.trip.value_usd = value_usd;
     if entered.get(PRICE).is_some() {
         entered.0.insert(PRICE.to_owned(), amount.clone());
     }

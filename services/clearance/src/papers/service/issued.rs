@@ -72,7 +72,11 @@ impl Papers {
                 let paper = opened.paper()?;
                 let selection = (paper.latest.contract.map(PaperSelection::Contract))
                     .or(selection)
-                    .unwrap_or_else(|| PaperSelection::Cases(opened.history.remaining_cars(paper)));
+                    .unwrap_or_else(|| {
+                        let history = &opened.history;
+                        let cars = history.find_cars_of_changed_invoice(paper);
+                        PaperSelection::Cases(cars.unwrap_or_else(|| history.remaining_cars(paper)))
+                    });
                 (
                     paper.kind,
                     selection,

@@ -267,7 +267,7 @@ impl Papers {
         let mut next_cars = None;
         if paper.is_live() {
             next_cars = self
-                .find_cars_of_next_revision(&caller.tenant, &paper.latest, cache)
+                .find_cars_of_next_revision(&caller.tenant, history, &paper.latest, cache)
                 .await?;
         }
         let ids = next_cars.as_ref().unwrap_or(&paper.cars);
@@ -305,7 +305,7 @@ impl Papers {
 
         // A paper whose cars were renewed has left its batch behind.
         let mut ids = self
-            .find_cars_of_next_revision(&caller.tenant, print, cache)
+            .find_cars_of_next_revision(&caller.tenant, history, print, cache)
             .await?
             .unwrap_or_else(|| history.cases_of(print));
         if ids != print.case_ids && !self.may_see_cases(caller, &ids).await? {

@@ -58,16 +58,20 @@ impl Papers {
         Ok(sold)
     }
 
-    /// The cars that the next revision of a sales contract would have. `None` for other papers, and
-    /// if the contract has no cars left.
+    /// The cars that the next revision of a sales contract or a packing list would have. `None` if
+    /// the paper keeps its cars, and if a contract has no cars left.
     pub(super) async fn find_cars_of_next_revision(
         &self,
         tenant: &Tenant,
+        history: &IssueHistory,
         print: &PrintedPaper,
         cache: &mut DraftCache,
     ) -> Result<Option<Vec<Uuid>>, Error> {
         let Some(contract) = print.contract else {
-            return Ok(None);
+            let paper = history
+                .find_paper(print.paper_id())
+                .filter(|paper| paper.is_live());
+            return Ok(paper.and_then(|paper| history.find_cars_of_changed_invoice(paper)));
         };
         let ids = match cache.sold_cars.entry(contract) {
             Entry::Occupied(cached) => cached.into_mut(),

@@ -6,9 +6,11 @@ use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
 use super::edits::copy_terms_to_keep;
+use super::scans::reopen_for_change;
 use super::{Car, CarResult, Trade};
 use crate::cases::domain::case::has_room_for_facts;
 use crate::cases::domain::evidence::VehicleEvidence;
+use crate::cases::domain::ground::Ground;
 use crate::cases::domain::{Case, DeclaredFacts, Event, State, Trip, state_chart};
 use crate::cases::service::ensure_room_for_facts;
 use crate::cases::service::rights::ensure_exporter_of_record;
@@ -37,6 +39,24 @@ pub(crate) struct CarUpdate {
     pub(crate) listed_price: Option<ListedPrice>,
     pub(crate) commodity_code: String,
     pub(crate) facts: DeclaredFacts,
+}
+
+impl CarUpdate {
+    /// True if the update gives a decided car another commodity code or another fact.
+    fn changes_code_or_facts(&self, car: &Car) -> bool {
+        let changes_code =
+            !self.commodity_code.is_empty() && self.commodity_code != car.case.trip.commodity_code;
+        let changes_fact = |(name, value): (&String, &serde_json::Value)| {
+            let stated = car
+                .trade
+                .terms
+                .facts
+                .get(name)
+                .or(car.case.declared.get(name));
+            stated.map_or(!value.is_null(), |stated| stated != value)
+        };
+        changes_code || self.facts.iter().any(changes_fact)
+    }
 }
 
 impl Trade {
@@ -207,7 +227,7 @@ impl Trade {
         Ok(results)
     }
 
-    /// Stores the new price, commodity code and facts of one car. Code and facts can change only while its case can be submitted,
+    /// Stores the new price, commodity code and facts of one car. Code and facts can change only until the licence,
     /// and a price needs a contract. Returns the warnings about a price that changes after the licence.
     async fn update_car(
         &self,
@@ -215,7 +235,8 @@ impl Trade {
         car: &Car,
         update: &CarUpdate,
     ) -> Result<Vec<SaleWarning>, Error> {
-        if !update.commodity_code.is_empty() || !update.facts.is_empty() {
+        let is_ready = car.case.state == State::Ready;
+        if !is_ready && (!update.commodity_code.is_empty() || !update.facts.is_empty()) {
             ensure_can_be_submitted(&car.case)?;
         }
         if update.price.is_some() && car.trade.contract.is_none() {
@@ -230,7 +251,7 @@ impl Trade {
         }
         ensure_room_for_facts("facts", &car.trade.terms.facts, &update.facts)?;
 
-        let change = |terms: &mut CarTerms| {
+        let ensure_price_is_as_read = |terms: &CarTerms| {
             let changes_price = update.price.is_some() && update.price != terms.price;
             if changes_price
                 && !update.price_etag.is_empty()
@@ -240,6 +261,15 @@ impl Trade {
                     record: format!("the price of {}", car.case.vin),
                 });
             }
+            Ok(())
+        };
+        if is_ready && update.changes_code_or_facts(car) {
+            ensure_price_is_as_read(&car.trade.terms)?;
+            self.reopen_updated_car(caller, &car.case).await?;
+        }
+
+        let change = |terms: &mut CarTerms| {
+            ensure_price_is_as_read(terms)?;
 
             terms.price = update.price.or(terms.price);
             terms.listed_price = update.listed_price.clone().or(terms.listed_price.take());
@@ -270,6 +300,27 @@ impl Trade {
             .values()
             .flat_map(|car| car.trade.warn_of_changes_after_licence(car.case.vin))
             .collect())
+    }
+
+    /// Takes a READY car out of its batch, and makes it need a new submission.
+    async fn reopen_updated_car(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
+        self.leave_batch(caller, case).await?;
+
+        let context = self.callers.change_context(caller);
+        let idempotency = self
+            .callers
+            .idempotent_request(caller, "BatchUpdateCars", "", &());
+        let reopen = |case: &mut Case| {
+            reopen_for_change(case, Ground::CarUpdated)?;
+            Ok(AuditEvent::with_reason(
+                "EVIDENCE_CHANGED",
+                &Ground::CarUpdated.to_string(),
+            ))
+        };
+        self.case_store
+            .change_case(&idempotency, &context, case.id, &reopen)
+            .await?;
+        Ok(())
     }
 
     /// Submits the cases of several cars for a decision, and returns one result per car. One failure does not stop the others.

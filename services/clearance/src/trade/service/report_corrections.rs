@@ -116,14 +116,41 @@ impl Trade {
         Ok(())
     }
 
+    /// A person who has both roles acts as the exporter wherever that suffices.
+    pub(crate) fn takes_licence_back_as_officer(&self, caller: &Caller) -> bool {
+        let reports_own_steps = caller.office.is_none()
+            && caller.scopes.allows("clearance.submit")
+            && self.reports_own_steps(&caller.tenant);
+        caller.scopes.allows("clearance.licence") && !reports_own_steps
+    }
+
+    /// For the exporter that reported the licence, or for an officer who may correct it. `caller`
+    /// must already act within the owning tenant.
     #[tracing::instrument(skip_all)]
     pub(crate) async fn take_back_licence(
         &self,
         caller: &Caller,
         id: Uuid,
+        reason: &str,
     ) -> Result<Batch, Error> {
-        self.ensure_reported_own_licence(caller, id).await?;
-        let batch = self.certificates.take_back_licence(caller, id).await?;
+        let is_officer = self.takes_licence_back_as_officer(caller);
+        if !is_officer {
+            self.ensure_reported_own_licence(caller, id).await?;
+        }
+
+        let check = |case: &Case| {
+            if is_officer {
+                return self.ensure_may_correct_licence(caller, case);
+            }
+            if case.by_authority.contains(&ExportStep::Licence) {
+                return Err(CertificateRefusal::RecordedByAuthority.into());
+            }
+            Ok(())
+        };
+        let batch = self
+            .certificates
+            .take_back_licence(caller, id, reason, &check)
+            .await?;
 
         // Terms that were edited under the licence have not been judged yet.
         let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();

@@ -135,7 +135,7 @@ impl Trade {
     }
 
     /// Takes an open case out of its licence batch, if it has one. Fails if it has a licence.
-    async fn leave_batch(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
+    pub(super) async fn leave_batch(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
         if case.state.is_terminal() {
             return Ok(());
         }
@@ -238,7 +238,7 @@ impl Trade {
         let change = |case: &mut Case| {
             if is_correction {
                 let code = document.code.clone();
-                reopen_for_changed_document(case, Ground::DocumentAdded { code })?;
+                reopen_for_change(case, Ground::DocumentAdded { code })?;
             }
             ensure_can_be_submitted(case)?;
 
@@ -285,7 +285,7 @@ impl Trade {
             .idempotent_request(caller, "RemoveCarDocument", "", &());
         let code = &document.code;
         let change = |case: &mut Case| {
-            reopen_for_changed_document(case, Ground::DocumentRemoved { code: code.clone() })?;
+            reopen_for_change(case, Ground::DocumentRemoved { code: code.clone() })?;
 
             for document in case
                 .documents
@@ -305,7 +305,7 @@ impl Trade {
 }
 
 /// Makes a case need a new submission. Fails if it has its licence already.
-fn reopen_for_changed_document(case: &mut Case, ground: Ground) -> Result<(), Error> {
+pub(super) fn reopen_for_change(case: &mut Case, ground: Ground) -> Result<(), Error> {
     if case.state == State::Ready {
         case.apply_event(Event::EvidenceChanged)?;
     }

@@ -480,6 +480,20 @@ pub(crate) fn decode_licence_correction(batch_id: &str, number: &str) -> Result<
     violations.finish_with(Some(id))
 }
 
+/// An officer must give a reason. An exporter may leave it out.
+pub(crate) fn decode_reason_for_taking_back(
+    reason: &str,
+    is_officer: bool,
+) -> Result<String, Invalid> {
+    if reason.trim().is_empty() && !is_officer {
+        return Ok(String::new());
+    }
+    let mut violations = Violations::default();
+    let reason =
+        crate::wire::decode_reason(&mut violations, reason, if is_officer { 10 } else { 1 });
+    violations.finish_with(Some(reason))
+}
+
 /// Checks the corrected number of a declaration, and returns the id of the case.
 pub(crate) fn decode_exit_correction(
     message: &pb::CorrectReportedExitRequest,

@@ -1,9 +1,11 @@
-//! The steps by which customs corrects an exit that it recorded, or takes it back.
+//! The steps by which customs corrects an exit that it recorded, or takes an exit or an arrival back.
 
-use tongguan_api::clearance::v1::{CorrectExitRequest, TakeBackExitRequest};
+use tongguan_api::clearance::v1::{
+    CorrectExitRequest, TakeBackArrivalRequest, TakeBackExitRequest,
+};
 
 use super::reasoned_step::{MIN_DECISION_CHARS, ReasonedStep};
-use crate::address;
+use crate::address::{self, Url};
 use crate::api_date::ApiDate;
 use crate::controls::Control;
 use crate::page::redirect_to;
@@ -69,6 +71,33 @@ pub(super) async fn take_back_exit(
     step.run(context, |_, reason| async move {
         let request = TakeBackExitRequest {
             case_id,
+            reason,
+            ..Default::default()
+        };
+        context.post_idempotent_change(&request).await
+    })
+    .await
+}
+
+/// An office abroad cannot read the case, so the page names only the certificate.
+pub(super) async fn take_back_arrival(
+    address::TakeBackArrival(certificate_id): address::TakeBackArrival,
+    context: PageContext,
+) -> Page {
+    let context = &context;
+    let language = context.request.language;
+
+    let step = ReasonedStep {
+        name: text!(language, "authority-take-back-arrival"),
+        subject: validate_id(&certificate_id)?.to_owned(),
+        consequence: text!(language, "authority-take-back-arrival-lead").to_owned(),
+        controls: Vec::new(),
+        min_reason_chars: MIN_DECISION_CHARS,
+        next_page: Url::from(address::Border).with_query(&[("done", "arrival")]),
+    };
+    step.run(context, |_, reason| async move {
+        let request = TakeBackArrivalRequest {
+            certificate_id,
             reason,
             ..Default::default()
         };

@@ -33,6 +33,8 @@ struct CorrectionPage {
     take_back: Result<&'static str, &'static str>,
     /// The checkbox that names what this revokes; `None` if it revokes nothing.
     confirmation: Option<String>,
+    /// True for an officer, who must say why.
+    needs_reason: bool,
 }
 
 impl CorrectionPage {

@@ -86,6 +86,14 @@ fn choose_heading_and_action(
             message!("verify-heading-other-car"),
             message!("verify-action-other-car"),
         ),
+        Verdict::Used
+            if verification.side() == Side::Import && is_arrival_taken_back(verification) =>
+        {
+            (
+                message!("verify-heading-used"),
+                message!("verify-action-arrival-taken-back"),
+            )
+        }
         Verdict::Used if verification.side() == Side::Import => (
             message!("verify-heading-used"),
             message!("verify-action-arrived"),
@@ -123,4 +131,9 @@ fn choose_heading_and_action(
             (heading, action)
         }
     }
+}
+
+fn is_arrival_taken_back(verification: &Verification) -> bool {
+    let export = verification.export.as_ref();
+    export.is_some_and(|export| export.arrival_take_back_time.is_some())
 }

@@ -22,8 +22,12 @@ const DIFFERENCE: &str = "difference";
 
 impl CustomsDifference {
     /// The id of its entry, and of its blocker.
-    pub(super) fn id(&self) -> String {
-        let fields: Vec<&str> = self.fields.iter().map(String::as_str).collect();
+    pub fn id(&self) -> String {
+        let mut fields = Vec::from_iter(self.fields.iter().cloned());
+        // A settlement does not cover what customs sees afterwards.
+        if self.settled_before > 0 {
+            fields.push(self.settled_before.to_string());
+        }
         identify_entry(DIFFERENCE, &[&self.case.to_string(), &fields.join(" ")])
     }
 }

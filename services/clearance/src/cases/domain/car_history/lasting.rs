@@ -52,6 +52,7 @@ impl Case {
             // The sale, with its licence and its certificate.
             reference: _,
             trip: _,
+            exporters_customs_values: _,
             has_unjudged_trip: _,
             is_sale_cancelled: _,
             batch: _,

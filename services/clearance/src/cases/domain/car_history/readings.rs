@@ -187,13 +187,17 @@ impl Case {
         readings
     }
 
-    /// The drop that this case stored, if its look-up found records. A look-up returns a printout's
-    /// reading as a shop's too.
+    /// True if the look-up of the decision found repair records. Otherwise a shop's reading in this
+    /// case is a printout's, because a look-up returns those as a shop's too.
+    fn has_repair_records(&self) -> bool {
+        let facts = self.decision.as_ref().map(|decision| &decision.facts);
+        let outcome = facts.and_then(|facts| facts.get(Fact::LookupOutcome.name())?.as_str());
+        outcome.is_some_and(has_found_records)
+    }
+
     fn find_drop_in_repair_records(&self) -> Option<&OdometerDrop> {
-        let facts = &self.decision.as_ref()?.facts;
-        let outcome = facts.get(Fact::LookupOutcome.name())?.as_str()?;
         let drop = self.earlier_evidence.odometer_drop.as_deref();
-        drop.filter(|_| has_found_records(outcome))
+        drop.filter(|_| self.has_repair_records())
     }
 }
 
@@ -211,6 +215,15 @@ pub(super) fn is_companys_own(entry: &CarReading) -> bool {
 }
 
 impl CarHistory {
+    /// True for a stored reading that names the repair records, although no look-up has found any.
+    pub(super) fn is_copy_of_printout(&self, present: &Case, entry: &CarReading) -> bool {
+        entry.origin == ReadingOrigin::RepairRecords
+            && !self
+                .holders_cases()
+                .chain([present])
+                .any(Case::has_repair_records)
+    }
+
     /// The ids of the readings that a company may not settle: every copy of such a reading must be
     /// its own entry, and a paper that states it must be removed or replaced.
     pub(super) fn list_readings_of_others(
@@ -235,11 +248,17 @@ impl CarHistory {
             .iter()
             .flat_map(|earlier| earlier.gathered.list_readings());
 
+        let of_earlier_cases = present
+            .earlier_evidence
+            .readings
+            .iter()
+            .filter(|entry| !self.is_copy_of_printout(present, entry));
+
         gathered
             .list_readings()
             .chain(present.printed_readings(Document::is_current))
             .chain(present.paper_readings_for(present))
-            .chain(present.earlier_evidence.readings.iter().cloned())
+            .chain(of_earlier_cases.cloned())
             .chain(under_earlier_vins)
             .chain(of_repair_records)
             .filter(|entry| !is_companys_own(entry))

@@ -29,12 +29,14 @@ pub const SETTLED: &str = "HISTORY_SETTLED";
 pub const REOPENED: &str = "HISTORY_REOPENED";
 
 /// The events that an officer should read.
-pub const NOTABLE_STEPS: [&str; 10] = [
+pub const NOTABLE_STEPS: [&str; 12] = [
     RETURNED,
     SETTLED,
     REOPENED,
     "EXIT_CORRECTED",
     "EXIT_TAKEN_BACK",
+    "LICENCE_TAKEN_BACK",
+    "ARRIVAL_TAKEN_BACK",
     "DECIDED_REFUSED",
     "DECIDED_BY_OFFICER",
     "OVERRIDE_PROPOSED",

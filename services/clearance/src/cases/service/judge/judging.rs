@@ -289,6 +289,7 @@ impl Judge {
             }
         }
 
+        let case = &*self.add_later_settlements(context.tenant, case).await?;
         let mut with_records = case.clone();
         current.records.copy_into(&mut with_records);
         let (mut judgement, mut evidence) = self
@@ -302,6 +303,27 @@ impl Judge {
             (judgement, evidence) = self.judge_with_rules(context, case, current).await?;
         }
         Ok((judgement, Some(evidence)))
+    }
+
+    /// A certified case is never submitted again, so it learns here what an authority has settled
+    /// since its decision.
+    async fn add_later_settlements<'a>(
+        &self,
+        tenant: &Tenant,
+        case: &'a Case,
+    ) -> Result<Cow<'a, Case>, Error> {
+        let mut case = Cow::Borrowed(case);
+        if case.is_certified() {
+            for settlement in self.store.list_settlements(tenant, &[case.vin]).await? {
+                if settlement.by_authority {
+                    case.to_mut()
+                        .earlier_evidence
+                        .settled
+                        .insert(settlement.entry);
+                }
+            }
+        }
+        Ok(case)
     }
 
     async fn judge_with_rules(

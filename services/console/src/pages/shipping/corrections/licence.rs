@@ -43,6 +43,7 @@ pub(in crate::pages::shipping) async fn correct(
     if is_taking_back(&context) {
         let request = TakeBackLicenceRequest {
             batch_id: id.clone(),
+            reason: context.request.field("reason").to_owned(),
             ..Default::default()
         };
         context.post_change_without_key(&request).await?;
@@ -157,9 +158,7 @@ async fn build_page(
             count = cars.len()
         )),
         take_back_title: text!(language, "shipping-take-back-licence"),
-        take_back: allowed.and(match recorder {
-            LicenceRecorder::Exporter => Ok(text!(language, "shipping-take-back-licence-hint")),
-            _ => Err(text!(language, "shipping-take-back-licence-official")),
-        }),
+        take_back: allowed.map(|()| text!(language, "shipping-take-back-licence-hint")),
+        needs_reason: recorder == LicenceRecorder::Officer,
     }))
 }
