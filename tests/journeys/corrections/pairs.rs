@@ -66,9 +66,8 @@ async fn play_pair(
     (slip.play)(twin).await;
     twin.wait_until_change_is_noticed().await;
 
-    let stages = BTreeSet::from([timing.corrected, Stage::Exited, Stage::SoldAgain]);
     let mut faults = Vec::new();
-    for &stage in stages.range(timing.corrected..) {
+    for stage in slip.list_compared_stages(timing) {
         twin.go_to(stage).await;
 
         // The worker may need a moment to end what the slip began.
@@ -195,39 +194,14 @@ async fn corrected_slip_leaves_no_trace() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a long run: tests/run long"]
-async fn long_run_corrected_slip_about_the_car_leaves_no_trace() {
-    check_slips(
-        Installation::WithAuthority,
-        car_slips::list(),
-        Length::Whole,
-    )
-    .await;
-}
+async fn long_run_no_corrected_slip_leaves_a_trace_at_any_stage() {
+    let groups = [
+        (Installation::WithAuthority, car_slips::list()),
+        (Installation::WithAuthority, sale_slips::list()),
+        (Installation::WithAuthority, border_slips::list()),
+        (Installation::OnePerson, list_all_slips()),
+    ];
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a long run: tests/run long"]
-async fn long_run_corrected_slip_about_the_sale_leaves_no_trace() {
-    check_slips(
-        Installation::WithAuthority,
-        sale_slips::list(),
-        Length::Whole,
-    )
-    .await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a long run: tests/run long"]
-async fn long_run_corrected_slip_of_an_office_leaves_no_trace() {
-    check_slips(
-        Installation::WithAuthority,
-        border_slips::list(),
-        Length::Whole,
-    )
-    .await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a long run: tests/run long"]
-async fn long_run_corrected_slip_leaves_no_trace_in_a_company_of_one_person() {
-    check_slips(Installation::OnePerson, list_all_slips(), Length::Whole).await;
+    let runs = groups.map(|(installation, slips)| check_slips(installation, slips, Length::Whole));
+    futures::future::join_all(runs).await;
 }

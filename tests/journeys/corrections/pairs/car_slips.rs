@@ -18,7 +18,7 @@ pub(super) fn list() -> Vec<Slip> {
             .at_each_stage()
             .leaves_changed_fact(),
         slip!("a VIN", mistype_vin)
-            .made_at(Draft, &[Draft, Ready, Licensed])
+            .made_at(Draft, &[Ready, Licensed])
             .leaves_at(
                 &[Ready, Licensed],
                 &["headline.changedFacts[vin]"],
@@ -73,7 +73,7 @@ pub(super) fn list() -> Vec<Slip> {
         slip!("a review of an anomaly", confirm_anomaly).at_each_stage(),
         slip!("a dismissal of findings", dismiss_flood)
             .starting(Start::Flooded)
-            .made_at(Draft, &[Draft, Ready, Licensed, Exited])
+            .made_at(Draft, &[Ready, Licensed, Exited])
             .leaves_at(
                 &[Licensed, Exited],
                 &[

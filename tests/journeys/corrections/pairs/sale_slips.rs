@@ -16,11 +16,10 @@ pub(super) fn list() -> Vec<Slip> {
         slip!("the company", mistype_company_name).made_at(Draft, &[Ready, Licensed, Exited]),
         slip!("the exporter's standing", record_bad_standing).at_each_stage(),
         slip!("a contract", mistype_buyer).made_at(Draft, &[Ready, Licensed, Used, Exited]),
-        slip!("a car under a contract", move_to_wrong_contract)
-            .made_at(Draft, &[Draft, Ready, Licensed]),
+        slip!("a car under a contract", move_to_wrong_contract).made_at(Draft, &[Ready, Licensed]),
         slip!("a case without a contract", open_case_for_wrong_country)
             .starting(Start::WithoutContract)
-            .made_at(Draft, &[Draft, Ready]),
+            .made_at(Draft, &[Ready]),
         slip!("a cancelled sale", cancel_sale).at(&[Ready, Licensed]),
         slip!("a price, a commodity code or a fact", mistype_price)
             .made_at(Draft, &[Ready, Licensed, Used, Exited])
@@ -37,7 +36,7 @@ pub(super) fn list() -> Vec<Slip> {
         )
         .made_at(Draft, &[Ready, Applied]),
         slip!("a request for an inspection", ask_wrong_body).at(&[Draft]),
-        slip!("a document", attach_other_cars_paper).made_at(Draft, &[Draft, Ready]),
+        slip!("a document", attach_other_cars_paper).made_at(Draft, &[Ready]),
         slip!("a mandate", appoint_wrong_agent).made_at(Draft, &[Ready, Licensed, Exited]),
         slip!("a submission", submit_wrong_fact)
             .made_at(Draft, &[Ready])

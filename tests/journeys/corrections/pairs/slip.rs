@@ -1,5 +1,7 @@
 //! The description of a slip: when it is made and corrected, and which differences are meant.
 
+use std::collections::BTreeSet;
+
 use futures::future::LocalBoxFuture;
 
 use super::surfaces::OFFICERS;
@@ -9,7 +11,7 @@ use super::way::Stage;
 /// Makes a slip, calls [`Twin::go_on`], and corrects the slip as corrections.md says.
 type Play = for<'a> fn(&'a mut Twin<'_>) -> LocalBoxFuture<'a, ()>;
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Timing {
     pub(super) made: Stage,
     pub(super) corrected: Stage,
@@ -118,6 +120,18 @@ impl Slip {
             reason,
         });
         self
+    }
+
+    /// The cars are compared after the correction, and once a certificate exists. Only the earliest
+    /// and the latest correction go on to the next sale, which keeps the long run short.
+    pub(super) fn list_compared_stages(&self, timing: Timing) -> BTreeSet<Stage> {
+        let mut stages = BTreeSet::from([timing.corrected]);
+        if [self.timings.first(), self.timings.last()].contains(&Some(&timing)) {
+            stages.extend([timing.corrected.max(Stage::Exited), Stage::SoldAgain]);
+        } else if timing.corrected < Stage::Licensed {
+            stages.insert(Stage::Licensed);
+        }
+        stages
     }
 
     pub(super) fn find_reason(&self, path: &str, timing: Timing) -> Option<&'static str> {
