@@ -84,7 +84,16 @@ async fn both_borders_take_their_records_back_and_no_second_car_enters_meanwhile
         .present("verify", json!({ "side": "SIDE_IMPORT" }))
         .await;
     assert_eq!(verified["verdict"], "VERDICT_USED");
-    assert!(verified["export"]["arrivalTime"].is_null() && verified["nextCall"].is_null());
+    assert!(
+        verified["export"]["arrivalTakeBackTime"].is_string() && verified["nextCall"].is_null()
+    );
+    let certificate = platform
+        .get(EXPORTER, &car.certificate_path("").await)
+        .await;
+    let terminal = platform
+        .verify_in_terminal(text(&certificate["qrText"]), &["--side", "import"])
+        .await;
+    assert_eq!(terminal.0, 1, "{}", terminal.1);
     assert!(text(&verified["advice"]).contains("was taken back"));
     let accepted = json!({ "outcome": "IMPORT_OUTCOME_ACCEPTED" });
     for (verb, request) in [("recordArrival", json!({})), ("reportImport", accepted)] {
@@ -135,5 +144,36 @@ async fn officer_abroad_takes_an_arrival_back_from_the_border_page() {
     assert_eq!(response.status(), 303);
     let answer = session.submit_form("/console/border", &scanned).await;
     assert!(answer.contains("was taken back") && !answer.contains(&page));
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn company_cannot_take_back_its_own_arrival_once_an_office_abroad_has_confirmed_it() {
+    let platform = start_platform(|_| {}).await;
+    let car = export_car(&platform).await;
+    let own_customs = Person {
+        role: Role::CustomsOfficer,
+        ..OWN_OFFICER
+    };
+    let certificate = platform
+        .get(EXPORTER, &car.certificate_path("").await)
+        .await;
+    let presented = json!({ "qrText": certificate["qrText"] });
+    platform
+        .post(own_customs, "/v1/certificates:recordArrival", presented)
+        .await;
+
+    car.present(
+        "reportImport",
+        json!({ "outcome": "IMPORT_OUTCOME_ACCEPTED" }),
+    )
+    .await;
+
+    let path = car.certificate_path(":takeBackArrival").await;
+    assert_eq!(
+        car.take_back(own_customs, &path).await,
+        "RECORDED_BY_AUTHORITY"
+    );
+    assert_eq!(car.take_back(ALMATY, &path).await, "");
     platform.stop().await;
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::car::{Car, READY, start_platform};
+use super::car::{Car, READY, list_objections, start_platform};
 use crate::platform::{
     AUTHORITY, CUSTOMS, EXPORTER, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, refusal_of, text,
     today,
@@ -98,6 +98,8 @@ async fn recording_authority_frees_the_number_of_a_licence_on_the_wrong_batch() 
         "STATE_REVOKED"
     );
     assert_eq!(car.case().await["state"], READY);
+    let sources = platform.get(EXPORTER, &certificate).await["sources"].take();
+    assert_eq!(sources["licence"], "RECORDER_AUTHORITY");
     let record = car.find_entry(AUTHORITY, "LICENCE_TAKEN_BACK").await;
     assert_eq!(
         (text(&record["actor"]), text(&record["text"])),
@@ -160,5 +162,59 @@ async fn customs_reads_an_amended_price_that_the_exporter_had_entered_for_its_pa
         .get(CUSTOMS, &car.certificate_path("/declarationData").await)
         .await;
     assert_eq!(data["valueUsd"], "4000");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn expired_certificate_of_a_licence_that_was_taken_back_clears_no_late_exit() {
+    let platform = start_platform(|_| {}).await;
+    let (car, wrong, _) = license_wrong_batch(&platform).await;
+    let certificate = car.certificate_path("").await;
+    platform.advance_days(75);
+    let is_expired = |case: &Value| case["state"] == "CASE_STATE_EXPIRED";
+    platform
+        .wait_for(EXPORTER, &car.case_path(""), is_expired)
+        .await;
+
+    let path = format!("{wrong}:takeBackLicence");
+    platform
+        .post(AUTHORITY, &path, json!({ "reason": REASON }))
+        .await;
+
+    let exit =
+        json!({ "date": today(), "port": "霍尔果斯", "declarationNumber": "940220260000000001" });
+    let late = platform
+        .try_post(CUSTOMS, &car.case_path(":recordExit"), exit)
+        .await;
+    assert_eq!(refusal_of(&late), "ILLEGAL_TRANSITION");
+    assert_eq!(
+        platform.get(EXPORTER, &certificate).await["state"],
+        "STATE_REVOKED"
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn difference_that_customs_saw_outlasts_a_licence_that_is_taken_back() {
+    let platform = start_platform(|_| {}).await;
+    let (mut car, wrong, _) = license_wrong_batch(&platform).await;
+    let seen = json!({ "seen": { "engineTail": "ZZ999999" } });
+    platform
+        .post(CUSTOMS, &car.certificate_path(":check").await, seen)
+        .await;
+
+    let path = format!("{wrong}:takeBackLicence");
+    platform
+        .post(AUTHORITY, &path, json!({ "reason": REASON }))
+        .await;
+
+    assert_eq!(
+        refusal_of(&record_licence(&platform, &wrong).await),
+        "ILLEGAL_TRANSITION"
+    );
+    assert_eq!(
+        list_objections(&car.submit().await),
+        ["HOLD-ALARM-IN-REGISTER"]
+    );
     platform.stop().await;
 }

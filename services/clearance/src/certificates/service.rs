@@ -333,7 +333,6 @@ impl Certificates {
                 .border
                 .ensure_may_change_reservation_or_use(is_authority)?;
             case.apply_event(Event::Release)?;
-            case.take_back_customs_values();
             Ok(AuditEvent::with_reason("RELEASED", &reason))
         };
 

@@ -92,6 +92,12 @@ impl IssuedCertificate {
         self.state.is_usable() || matches!(self.state, CertificateState::Suspended { .. })
     }
 
+    /// True if an authority found the car to differ, and nobody has ended that.
+    pub(crate) fn has_difference_of_authority(&self) -> bool {
+        let difference = self.border.open_difference(&self.car);
+        difference.is_some_and(|difference| !difference.seen_by_authority.is_empty())
+    }
+
     /// The arrival of the car, unless it was taken back.
     pub(crate) fn recorded_arrival(&self) -> Option<&Arrival> {
         self.arrival
@@ -169,7 +175,7 @@ impl IssuedCertificate {
                     is_disputed_by_authority,
                     refused_for,
                     readings,
-                    settled_differences,
+                    ended_differences,
                     is_moved_by_authority: _,
                     other_countries: _,
                 },
@@ -190,7 +196,7 @@ impl IssuedCertificate {
         };
 
         self.border.readings.clone_from(readings);
-        self.border.settled_differences = *settled_differences;
+        self.border.ended_differences = *ended_differences;
         self.border.refused_for = refused_for.iter().filter(still_differs).cloned().collect();
         if *is_disputed_by_authority && !car.is_accepted() {
             self.car.differs = car.differs.iter().filter(still_differs).cloned().collect();

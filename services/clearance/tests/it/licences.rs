@@ -23,7 +23,8 @@ on_every_database! { tongguan_clearance::migrations();
     open_batch_warns_of_a_licence_that_would_end_before_the_departure,
     cancelled_batch_releases_its_cases,
     batch_error_names_a_case_that_left_it_and_is_ready_again,
-    car_stolen_just_before_the_licence_gets_neither_licence_nor_certificate,
+    car_stolen_just_before_the_licence_gets_no_licence,
+    car_stolen_before_a_licence_during_an_outage_gets_no_certificate,
     certification_is_postponed_while_the_registry_is_down,
     a_case_in_a_batch_is_not_withdrawn,
     licence_covers_only_one_declaration,
@@ -352,7 +353,8 @@ async fn batch_error_names_a_case_that_left_it_and_is_ready_again(db: Database) 
     assert_eq!(state, pb::licence_batch::State::Submitted);
 }
 
-async fn car_stolen_just_before_the_licence_gets_neither_licence_nor_certificate(db: Database) {
+/// Returns the ids of the case and of its batch too. No event tells the worker of the theft.
+async fn apply_for_car_that_is_then_stolen(db: Database) -> (TestEnv, String, String) {
     let env = TestEnv::with_database(db).await;
     let case_id = env.ready_case().await;
     let batch_id = env.submit_new_batch(&case_id).await;
@@ -367,8 +369,19 @@ async fn car_stolen_just_before_the_licence_gets_neither_licence_nor_certificate
         fact: "police status C".into(),
     }];
 
+    (env, case_id, batch_id)
+}
+
+async fn car_stolen_just_before_the_licence_gets_no_licence(db: Database) {
+    let (env, _, batch_id) = apply_for_car_that_is_then_stolen(db).await;
+
     let refused = env.record_licence(&batch_id).await.unwrap_err();
+
     assert!(refused.message().contains("police status C"), "{refused}");
+}
+
+async fn car_stolen_before_a_licence_during_an_outage_gets_no_certificate(db: Database) {
+    let (env, case_id, batch_id) = apply_for_car_that_is_then_stolen(db).await;
 
     // The licence is recorded while the registry is down; the final check then finds the theft.
     env.mock_peers.registry.fail_next(1, Code::Unavailable);

@@ -198,7 +198,9 @@ impl VerificationResult {
     fn shows_arrival(&self) -> bool {
         let export = self.verification.export.as_ref();
         self.verification.side() == Side::Import
-            && export.is_some_and(|export| export.arrival_time.is_some())
+            && export.is_some_and(|export| {
+                export.arrival_time.is_some() && export.arrival_take_back_time.is_none()
+            })
     }
 
     /// Waived steps and changed facts.

@@ -40,7 +40,7 @@ pub(super) fn list() -> Vec<Slip> {
         .made_at(Applied, &[Licensed])
         .on(&[OnePerson]),
         slip!("an amended certificate", shorten_certificate).at(&[Licensed]),
-        slip!("a revocation", revoke_wrong_certificate).at(&[Licensed]),
+        slip!("a revocation", revoke_wrong_certificate).at(&[Licensed, Used, Exited]),
         slip!(
             "a comparison with the car",
             mistype_engine_and_compare_again
@@ -139,15 +139,23 @@ async fn shorten_certificate(twin: &mut Twin<'_>) {
     }
 }
 
+/// The car is still in China, also if its exit is recorded.
 async fn revoke_wrong_certificate(twin: &mut Twin<'_>) {
-    let path = twin.certificate_path(":invalidate").await;
-    twin.post_as(
-        AUTHORITY,
-        &path,
-        json!({ "reason": "its papers seem to be forged" }),
-    )
-    .await;
+    let certificate = twin.certificate_path("").await;
+    let revocation = json!({ "reason": "its papers seem to be forged", "afterUse": twin.corrected_at > Licensed });
+    twin.post_as(AUTHORITY, &format!("{certificate}:invalidate"), revocation)
+        .await;
 
+    if twin.corrected_at == Used {
+        twin.post_as(
+            CUSTOMS,
+            &format!("{certificate}:undoUse"),
+            json!({ "reason": REASON }),
+        )
+        .await;
+    } else if twin.corrected_at == Exited {
+        twin.undo_exit().await;
+    }
     twin.override_as_pair("OUTCOME_READY").await;
     twin.move_to(&twin.contract_id.clone()).await;
     twin.number = next_number();

@@ -56,7 +56,9 @@ pub(super) fn list() -> Vec<Slip> {
         slip!("a bar", enter_bar)
             .at_each_stage()
             .leaves_confirmation(),
-        slip!("a deregistration in the registry", deregister_vehicle).at_each_stage(),
+        slip!("a deregistration in the registry", deregister_vehicle)
+            .made_at(Draft, &[Ready])
+            .at(&[Licensed, Used, Exited]),
         slip!("an inspection body", end_accreditation).at_each_stage(),
         slip!("a body's suspension", suspend_body).at_each_stage(),
         slip!("a draft of a report", draft_flood).at(&[Draft]),
@@ -218,15 +220,24 @@ async fn enter_bar(twin: &mut Twin<'_>) {
 
 async fn deregister_vehicle(twin: &mut Twin<'_>) {
     let path = twin.vehicle_path(":deregister");
-    twin.post(&path, json!({ "date": today(), "reason": "OTHER" }))
-        .await;
+    let mut request = json!({ "date": today(), "reason": "OTHER", "document": "ZX-1" });
+    twin.post(&path, request.clone()).await;
     twin.go_on().await;
-    twin.post_as(
-        AUTHORITY,
-        &path,
-        json!({ "undoBecause": REASON, "date": today(), "reason": "OTHER", "document": "ZX-1" }),
-    )
-    .await;
+
+    let ends_case = twin.corrected_at >= Used;
+    if ends_case {
+        let has_ended = |case: &Value| case["state"] == "CASE_STATE_DEREGISTERED";
+        twin.platform
+            .wait_for(AUTHORITY, &twin.case_path(""), has_ended)
+            .await;
+    }
+
+    request["undoBecause"] = json!(REASON);
+    twin.post_as(AUTHORITY, &path, request).await;
+    if ends_case {
+        twin.post("/v1/cars:batchTakeBackDeregistrations", twin.select())
+            .await;
+    }
 }
 
 async fn end_accreditation(twin: &mut Twin<'_>) {

@@ -76,9 +76,9 @@ pub struct BorderRecord {
     /// Countries other than the destination whose officers had the certificate.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub other_countries: BTreeSet<String>,
-    /// How many differences a settlement has ended. The next one gets another id by it.
+    /// Rises between two differences, so that the settlement of one does not cover the next.
     #[serde(skip_serializing_if = "is_zero")]
-    pub settled_differences: u32,
+    pub ended_differences: u32,
 }
 
 #[expect(
@@ -145,7 +145,7 @@ impl BorderRecord {
         (!fields.is_empty()).then_some(CustomsDifference {
             case,
             fields,
-            settled_before: self.settled_differences,
+            ended_before: self.ended_differences,
             is_certificate_live,
         })
     }
@@ -158,6 +158,6 @@ impl BorderRecord {
         }
         self.refused_for.clear();
         self.is_disputed_by_authority &= !car.has_no_difference();
-        self.settled_differences += 1;
+        self.ended_differences += 1;
     }
 }

@@ -58,8 +58,8 @@ pub struct CustomsDifference {
     pub case: Uuid,
     /// The names of the fields.
     pub fields: BTreeSet<String>,
-    /// How many earlier differences of that certificate were settled.
-    pub settled_before: u32,
+    /// Tells it from earlier differences of that certificate.
+    pub ended_before: u32,
     /// True while customs can still compare the car with that certificate.
     pub is_certificate_live: bool,
 }

@@ -458,6 +458,9 @@ impl Case {
             self.licence = None;
             self.applied_on = None;
         }
+        if matches!(event, Event::Release | Event::Suspend) {
+            self.take_back_customs_values();
+        }
         if matches!(event, Event::Reinstate | Event::Submit) {
             self.clear_change_after_decision();
         }

@@ -55,6 +55,8 @@ pub enum Ground {
     Blocker { text: String },
     /// Officers lifted a ban without the right to.
     BanOverridden,
+    /// Customs found the car to differ from a certificate that was taken back with its licence.
+    DifferenceSeen,
     /// Another case has got a certificate for the vehicle.
     OtherCertificate,
     /// The vehicle was deregistered before its exit.
@@ -140,6 +142,10 @@ impl fmt::Display for Ground {
             Self::BanOverridden => write!(
                 out,
                 "officers of the exporter's tenant overrode a legal ban, which only an authority's officers can lift"
+            ),
+            Self::DifferenceSeen => write!(
+                out,
+                "customs found that the car differs from its last certificate"
             ),
             Self::OtherCertificate => write!(
                 out,

@@ -40,6 +40,8 @@ impl BorderRecord {
             return;
         }
 
+        let has_ended_difference = !self.readings.is_empty() && self.open_difference(car).is_none();
+
         let differs = |comparison: &Comparison| comparison.result == MatchResult::Differs;
         let mut comparisons = comparisons.to_vec();
         if comparisons
@@ -65,6 +67,9 @@ impl BorderRecord {
         }
         if witness != Witness::Tenant {
             self.record_authoritys_results(car, comparisons, witness);
+        }
+        if has_ended_difference && self.open_difference(car).is_some() {
+            self.ended_differences += 1;
         }
         self.add_reading(comparisons, event);
     }

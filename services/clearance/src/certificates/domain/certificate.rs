@@ -138,7 +138,7 @@ pub enum CertificateRefusal {
     NotUsed,
     /// The car that was shown is not the one that the certificate was signed for.
     #[error(
-        "the certificate is genuine, but not for this car, which differs in {fields}: compare again with the right car, or give an override_reason"
+        "the certificate is genuine, but not for this car, which differs in {fields}: compare again with the right car; a reservation or a use also takes an override_reason"
     )]
     OtherCar {
         /// The fields that differ.
@@ -284,10 +284,16 @@ impl CertificateState {
         }
     }
 
-    /// Undoes a mistaken use.
+    /// Undoes a mistaken use. A revoked certificate stays revoked.
     pub fn undo_use(&self) -> Result<Self, CertificateRefusal> {
         match self {
             Self::Used { .. } => Ok(Self::Live),
+            Self::Revoked {
+                reason,
+                at,
+                used_at: Some(_),
+                ..
+            } => Ok(Self::revoked(reason, *at)),
             _ => Err(CertificateRefusal::NotUsed),
         }
     }

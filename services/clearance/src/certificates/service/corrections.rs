@@ -84,11 +84,12 @@ impl Certificates {
                 return Ok(event);
             }
 
-            issued.undo_use(case, context.at)?;
+            issued.undo_use()?;
             issued
                 .border
                 .ensure_may_change_reservation_or_use(is_authority)?;
             case.apply_event(Event::UndoUse)?;
+            issued.resume_case(case, context.at)?;
             Ok(event)
         };
 
@@ -102,20 +103,26 @@ impl Certificates {
 }
 
 impl IssuedCertificate {
-    /// Makes a used certificate live again. Problems that were found after the use were only recorded, and now suspend it.
-    pub(super) fn undo_use(
-        &mut self,
-        case: &mut Case,
-        at: OffsetDateTime,
-    ) -> Result<(), CertificateRefusal> {
+    /// Takes the use from the certificate. The caller then takes it from the case, and calls
+    /// [`Self::resume_case`].
+    pub(super) fn undo_use(&mut self) -> Result<(), CertificateRefusal> {
         if self.recorded_arrival().is_some() {
             return Err(CertificateRefusal::Arrived);
         }
 
         self.arrival = None;
         self.state = self.state.undo_use()?;
+        Ok(())
+    }
+
+    /// What happened after the use was only recorded. Now a problem suspends the certificate, and
+    /// a revocation ends its case.
+    pub(super) fn resume_case(&mut self, case: &mut Case, at: OffsetDateTime) -> Result<(), Error> {
         case.take_back_customs_values();
-        if let Some(why) = &case.suspended_because {
+
+        if matches!(self.state, CertificateState::Revoked { .. }) {
+            case.apply_event(Event::Invalidate)?;
+        } else if let Some(why) = &case.suspended_because {
             self.state = self.state.suspend(why, at)?;
         }
         Ok(())

@@ -102,7 +102,12 @@ impl Verifications {
                 if !arrival.is_on_record() {
                     return Err(CertificateRefusal::ArrivalTakenBack.into());
                 }
-                case.has_attested_arrival |= caller.office.is_some();
+                // The exporter's own officers must not take back what an office abroad confirms.
+                if caller.office.is_some() && !case.has_attested_arrival {
+                    case.has_attested_arrival = true;
+                    arrival.office.clone_from(&presentation.office);
+                    arrival.by_organisation = presentation.by_organisation;
+                }
                 arrival.imported = Some(ImportResult {
                     accepted: outcome == ImportOutcome::Accepted,
                     reason: reported_reason.clone(),

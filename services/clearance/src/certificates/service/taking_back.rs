@@ -6,6 +6,8 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
+use crate::cases::domain::decision::ChangeAfterDecision;
+use crate::cases::domain::ground::Ground;
 use crate::cases::domain::{Case, State};
 use crate::cases::store::AuditEvent;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
@@ -30,13 +32,25 @@ impl Certificates {
             check(case)?;
 
             let mut event = AuditEvent::with_reason("LICENCE_TAKEN_BACK", reason);
-            if let Some(issued) = issued {
-                issued.state.ensure_live()?;
+            let is_closed = case.state.is_closed();
+            let has_difference = issued
+                .as_deref()
+                .is_some_and(IssuedCertificate::has_difference_of_authority);
+            if let Some(issued) = issued.filter(|_| !is_closed || case.state == State::Expired) {
+                if !is_closed {
+                    issued.state.ensure_live()?;
+                }
                 issued.state = CertificateState::revoked(REVOKED_BECAUSE, context.at);
+                // Otherwise a late exit could still use an expired certificate.
+                case.certificate = None;
                 event = event.with_certificate(issued.id);
             }
-            if !case.state.is_closed() {
+            if case.batch == Some(batch) && !is_closed {
                 case.take_back_licence();
+                // The next certificate would not have the difference. A submission asks an authority.
+                if has_difference {
+                    case.reopen(&ChangeAfterDecision::question(Ground::DifferenceSeen))?;
+                }
             }
             Ok(event)
         };
@@ -84,8 +98,9 @@ impl Certificates {
                 return Err(deregistered_error("case_id"));
             }
 
-            issued.undo_use(case, context.at)?;
+            issued.undo_use()?;
             case.take_back_exit();
+            issued.resume_case(case, context.at)?;
             Ok(AuditEvent::with_reason("EXIT_TAKEN_BACK", reason).with_certificate(issued.id))
         };
 

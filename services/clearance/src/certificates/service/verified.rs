@@ -135,7 +135,7 @@ impl Verification {
             && self
                 .exported
                 .as_ref()
-                .is_some_and(|export| export.arrival.iter().all(|arrival| !arrival.is_on_record()));
+                .is_some_and(|export| export.arrival.is_none());
         !self.caveats.is_banned_after_use
             && (self.report.verdict.allows_passage() || side.is_none() && on_its_way)
     }

@@ -7,6 +7,7 @@ use tongguan_vocabulary::{FieldFault, Tenant, day_in_china};
 use uuid::Uuid;
 
 use super::{CaseAndCertificateChange, CertificateChange, CertificateStore, IssuedCertificate};
+use crate::cases::domain::Case;
 use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::case::{lock_case, lock_cases};
 use crate::cases::store::write::write_case;
@@ -124,21 +125,20 @@ impl CertificateStore {
             }
 
             let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
-            let mut dropped = Vec::new();
-            for mut tracked in lock_cases(tx, tenant, &ids, &[]).await? {
-                let case = &mut tracked.case;
-                let is_closed = case.state.is_closed();
-                if is_closed {
-                    dropped.push(case.id);
-                }
-                // A closed case has left the batch, but its history must name the correction too.
-                let number = case.licence.as_ref().map(|licence| &licence.number);
-                let had_licence = number == batch.licence.as_ref().map(|licence| &licence.number);
-                if case.batch != Some(id) && !(is_closed && had_licence) {
-                    continue;
-                }
+            let mut cases = lock_cases(tx, tenant, &ids, &[]).await?;
+            let mut dropped = ids.clone();
 
-                let mut issued = match case.certificate.filter(|_| !is_closed) {
+            // A case that has left the batch still shows who recorded the licence, and its history
+            // names the correction too. One that is in another batch counts only if no other does.
+            let is_in_other_batch = |case: &Case| case.batch.is_some_and(|other| other != id);
+            if !cases.iter().all(|tracked| is_in_other_batch(&tracked.case)) {
+                cases.retain(|tracked| !is_in_other_batch(&tracked.case));
+            }
+
+            for mut tracked in cases {
+                let case = &mut tracked.case;
+                let holds_licence = case.batch == Some(id);
+                let mut issued = match case.certificate.filter(|_| holds_licence) {
                     Some(certificate) => {
                         certificates::read_certificate(tx, tenant, certificate).await?
                     }
@@ -152,7 +152,8 @@ impl CertificateStore {
                 if let Some(issued) = &issued {
                     certificates::save_certificate(tx, self.format, context, issued).await?;
                 }
-                if !is_closed {
+                if case.batch == Some(id) && !case.state.is_closed() {
+                    dropped.retain(|dropped| *dropped != case.id);
                     // The day of the wrong licence may have moved that of the application.
                     case.applied_on = case.applied_on.max(batch.submitted_at.map(day_in_china));
                 }
@@ -161,7 +162,7 @@ impl CertificateStore {
 
             batch.state = BatchState::Submitted;
             batch.licence = None;
-            // With the line of a closed case, no licence could be entered again.
+            // With the line of a case that has left, no licence could be entered again.
             batch.remove_lines(&dropped);
             batches::save_batch(tx, self.format, context, &mut batch).await?;
             Ok(batch)

@@ -23,7 +23,7 @@ impl IssuedCertificate {
     /// Ends the stored difference for good if `copy`, which was read before the transaction, shows
     /// it as settled. Customs is about to compare or to clear the car again.
     pub(crate) fn adopt_settlement(&mut self, copy: &Self) {
-        if self.border.settled_differences < copy.border.settled_differences {
+        if self.border.ended_differences < copy.border.ended_differences {
             self.border.end_settled_difference(&mut self.car);
         }
     }

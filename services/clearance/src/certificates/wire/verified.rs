@@ -188,7 +188,8 @@ impl From<ExportRecord> for pb::Export {
             .arrival
             .as_ref()
             .and_then(|arrival| arrival.taken_back_at);
-        let arrival = exported.arrival.filter(|_| taken_back_at.is_none());
+        // Released verifiers refuse a second car by the time of the arrival, so that stays.
+        let arrival = exported.arrival;
         let imported = arrival
             .as_ref()
             .and_then(|arrival| arrival.imported.clone());

@@ -25,8 +25,8 @@ impl CustomsDifference {
     pub fn id(&self) -> String {
         let mut fields = Vec::from_iter(self.fields.iter().cloned());
         // A settlement does not cover what customs sees afterwards.
-        if self.settled_before > 0 {
-            fields.push(self.settled_before.to_string());
+        if self.ended_before > 0 {
+            fields.push(self.ended_before.to_string());
         }
         identify_entry(DIFFERENCE, &[&self.case.to_string(), &fields.join(" ")])
     }

@@ -31,7 +31,8 @@ impl Case {
         }
     }
 
-    /// Gives the trip the exporter's values again, because the reservation or the use was undone.
+    /// Gives the trip the exporter's values again, because the reservation ended without a use, or
+    /// the use was undone.
     pub fn take_back_customs_values(&mut self) {
         if let Some(stated) = self.exporters_customs_values.take() {
             self.trip.customs_office = stated.customs_office;

@@ -11,7 +11,6 @@ impl Case {
     pub fn take_back_licence(&mut self) {
         self.state = State::Ready;
         self.licence = None;
-        self.by_authority.remove(&ExportStep::Licence);
         self.certificate = None;
         self.certificate_until = None;
         self.certificate_limit = None;

@@ -241,7 +241,9 @@ impl Judge {
         let mut readings = Vec::new();
         let mut steps = Vec::new();
         for known in cases {
-            if usage != HistoryUse::Disclosure && known.case.decision.is_some() {
+            // A case that is submitted again may have had a certificate whose licence was taken back.
+            let was_decided = known.case.decision.is_some() || known.case.round > 1;
+            if usage != HistoryUse::Disclosure && was_decided {
                 let records = self.store.read_customs_records(known.case.id).await?;
                 differences.extend(records.differences);
                 readings.extend(records.readings);
