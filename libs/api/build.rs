@@ -14,6 +14,7 @@ use prost_reflect::{DescriptorPool, Kind, ServiceDescriptor};
 const JSON_TYPES: &[&str] = &[
     "google.type.Date",
     "tongguan.clearance.v1.AttachPaperScanResponse",
+    "tongguan.clearance.v1.BorderDecision",
     "tongguan.clearance.v1.BuyerLink",
     "tongguan.clearance.v1.BuyerView",
     "tongguan.clearance.v1.Car",

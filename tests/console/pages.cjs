@@ -111,12 +111,12 @@ const main = async () => {
 
   await check("a certificate's picture is answered in plain words", async () => {
     const [picture, vin] = certificate(".png");
-    for (const [seen, word] of [["", "Now compare"], [vin, "VIN agrees"], ["LSVAU2A37N2100005", "another car"]]) {
+    for (const [seen, word] of [["", "CHECK FIRST.*Now compare"], [vin, "CHECK FIRST.*only a test"], ["LSVAU2A37N2100005", "STOP.*another car"]]) {
       await page.goto(`${origin}/console/border`);
       await page.setInputFiles("#file", picture);
       await page.fill("#vin", seen);
       await page.click("button[value=export]");
-      assert.match(await page.textContent(".signal h1"), new RegExp(word), seen);
+      assert.match(await page.textContent(".signal"), new RegExp(word, "s"), seen);
       assert.match(await page.textContent(".signal"), /TEST CERTIFICATE/);
     }
     await sound(page, "border-answer");
@@ -138,7 +138,7 @@ const main = async () => {
     await browser.setOffline(true);
     try {
       await page.reload();
-      await answers(vin, /Genuine, and the VIN agrees.*NO AUTHORITY KNOWN.*genuine and valid.*Is it this car.*Who stands.*has not seen.*What to do/s);
+      await answers(vin, /CHECK FIRST.*NO AUTHORITY KNOWN.*genuine and valid.*Is it this car.*Who stands.*has not seen.*What to do/s);
       await sound(page, "verify-offline");
       await answers("LSVAU2A37N2100005", "STOP");
       await page.setInputFiles("#file", { name: "next.txt", mimeType: "text/plain", buffer: Buffer.from("the next code") });
@@ -243,7 +243,7 @@ const main = async () => {
 
   await check("a ship is checked against its manifest", async () => {
     const papers = ["04-", "05-", "07-"].map((number) => certificate(".pdf", number));
-    for (const [vins, word] of [[papers.map(([, vin]) => vin), "TEST CERTIFICATE"], [[papers[0][1]], "STOP"]]) {
+    for (const [vins, word] of [[papers.map(([, vin]) => vin), "CHECK FIRST"], [[papers[0][1]], "STOP"]]) {
       await page.goto(`${origin}/console/manifest`);
       await page.setInputFiles("#files", papers.map(([file]) => file));
       await page.fill("#vins", vins.join("\n"));

@@ -10,6 +10,7 @@ const library = new URL("../../libs/certificate/", import.meta.url);
 const { verify } = await import(new URL("verify.js", files).href);
 const { Bundle, Statuses } = await import(new URL("trust.js", files).href);
 const { comparer } = await import(new URL("names.js", files).href);
+const { decide } = await import(new URL("answer.js", files).href);
 
 const json = (path) => JSON.parse(readFileSync(new URL(path, library), "utf8"));
 const bytes = (text, form = "base64") => new Uint8Array(Buffer.from(text, form));
@@ -26,6 +27,13 @@ const expect = (name, found, expected) => {
 
 for (const [field, stated, seen, expected] of json("vectors/comparisons.json").comparisons) {
   expect(`${field} ${stated} / ${seen}`, compare[field](stated, seen), expected);
+}
+
+const COMPARISONS = { same: [{ field: "vin", result: "AGREES" }], other: [{ field: "vin", result: "DIFFERS" }], unconfirmed: [] };
+for (const row of json("../border/offline.json")) {
+  const record = row.signed === "no" ? null : { simulated: row.signed === "flagged" };
+  const { severity, reasons } = decide({ verdict: row.verdict, record, comparisons: COMPARISONS[row.car] }, row.side, row.issuer === "silent");
+  expect(JSON.stringify(row), [severity, ...reasons].join(" "), row.decision);
 }
 
 const vectors = json("vectors/v1.json");

@@ -20,7 +20,7 @@ fail() {
 }
 
 for verdict in $(sed -n 's/^  VERDICT_\([A-Z_]*\) = [1-9][0-9]*;$/\1/p' proto/tongguan/clearance/v1/certificate.proto); do
-    grep -q "^| \`$verdict\` |" docs/guides/customs.md || fail "the table lacks the verdict $verdict"
+    grep -q "^| \`$verdict\` |" docs/reference/border.md || fail "the table of docs/reference/border.md lacks the verdict $verdict"
 done
 
 cd "$work" && mkdir bin && ln -s "$binary" bin/tongguan && ln -s "$ROOT/services" services || exit 2

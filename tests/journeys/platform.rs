@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use time::format_description::well_known::Rfc3339;
 use tongguan::dossier::{self, Dossier};
 use tongguan::journey::application::AppliedCar;
+use tongguan::start::StartedSuite;
 use tongguan::{Settings, demo_env};
 use tongguan_access::{Grant, Role};
 use tongguan_api::clearance::v1::LicenceBatch;
@@ -15,7 +16,10 @@ use tongguan_certificate::Digest;
 use crate::browser::Session;
 use crate::dossiers::TempFolder;
 use crate::pdf_text::extract_lines;
-use crate::test_server::{CALL_TIMEOUT, TestServer, run_to_end, tongguan_command};
+use crate::split_suite::address_mut;
+use crate::test_server::{
+    CALL_TIMEOUT, TestServer, create_missing_databases, run_to_end, tongguan_command,
+};
 
 /// Sample cars that get a certificate. Saudi Arabia bans flooded cars, and Kazakhstan does not.
 pub(crate) const TO_KAZAKHSTAN: &str = "01";
@@ -181,6 +185,31 @@ impl Platform {
         format!("{}{path}", self.server.address)
     }
 
+    /// Starts a gateway without the console before this platform, and returns its address. It
+    /// ends with the test.
+    pub(crate) async fn start_public_gateway(&self) -> String {
+        let folder = self.folder.0.join("gateway");
+        std::fs::create_dir_all(&folder).unwrap();
+        let mut settings = Settings::in_folder(&folder);
+        let roles = [tongguan::Role::Gateway];
+        for role in tongguan::Role::ALL
+            .into_iter()
+            .filter(|role| !roles.contains(role))
+        {
+            address_mut(&mut settings, role).clone_from(&self.server.address);
+        }
+
+        create_missing_databases(&settings, &roles).await;
+        let starting = StartedSuite::start(settings, &roles, demo_env::clock_and_ids(&[]), None);
+        let started = Box::pin(starting).await.unwrap();
+        let address = format!("http://{}", started.process.address());
+        let tasks = started.process.tasks.clone();
+        tasks.spawn("public gateway", async move {
+            started.serve(None).await.unwrap()
+        });
+        address
+    }
+
     pub(crate) fn advance_days(&self, days: i64) {
         self.server.clock.advance(time::Duration::days(days));
     }
@@ -202,7 +231,11 @@ impl Platform {
         } else if caller.role == Role::Exporter {
             grant = grant.organisation(text(&self.car["exporter"]["code"]));
         }
-        self.server.suite.access.mint_token(&grant)
+        self.mint_token_for(&grant)
+    }
+
+    pub(crate) fn mint_token_for(&self, grant: &Grant) -> String {
+        self.server.suite.access.mint_token(grant)
     }
 
     pub(crate) async fn send(

@@ -124,7 +124,7 @@ fn spawn_server(started: StartedSuite) -> tokio::task::JoinHandle<()> {
     tokio::spawn(async move { started.serve(None).await.unwrap() })
 }
 
-fn address_mut(settings: &mut Settings, role: Role) -> &mut String {
+pub(crate) fn address_mut(settings: &mut Settings, role: Role) -> &mut String {
     match role {
         Role::Registry => &mut settings.registry.address,
         Role::Inspection => &mut settings.inspection.address,

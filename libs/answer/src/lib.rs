@@ -17,7 +17,6 @@ mod early_arrival;
 mod emission;
 mod estimate;
 mod evaluation;
-pub mod headline;
 mod judgement;
 mod last_licence;
 mod leaving;

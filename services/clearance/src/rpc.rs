@@ -80,11 +80,7 @@ macro_rules! methods {
             ) -> RpcResult<pb::Verification> {
                 let caller = caller(&request).ok();
                 let warning = verification::find_token_warning(&request);
-                let mut response = verification::verify_certificate(&self.verifications, caller.as_deref(), request.into_inner()).await?;
-                if let Some(warning) = warning {
-                    response.advice = format!("{} {}", response.advice, warning.text);
-                    response.warnings.push(warning);
-                }
+                let response = verification::verify_certificate(&self.verifications, caller.as_deref(), warning, request.into_inner()).await?;
                 Ok(Response::new(response))
             }
 
@@ -94,8 +90,7 @@ macro_rules! methods {
             ) -> RpcResult<pb::ManifestVerification> {
                 let caller = caller(&request).ok();
                 let warning = verification::find_token_warning(&request);
-                let mut response = verification::verify_manifest(&self.verifications, caller.as_deref(), request.into_inner()).await?;
-                response.warnings.extend(warning);
+                let response = verification::verify_manifest(&self.verifications, caller.as_deref(), warning, request.into_inner()).await?;
                 Ok(Response::new(response))
             }
 

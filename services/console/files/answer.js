@@ -5,6 +5,8 @@
 /** The signed values that a person compares with the car and its journey, each with its claim. */
 const SIGNED = { vin: 1, make: 3, model: 4, colour: 5, engine_tail: 8, battery_tail: 9, destination: 10 };
 const EXPORTER_CLAIM = 13;
+/** @type {Record<string, string>} */
+const SYMBOLS = { yes: "✓", need: "!", no: "✕" };
 const NOT_GENUINE = ["MALFORMED", "UNKNOWN_ISSUER", "NOT_LOGGED"];
 
 /** @param {string} id */
@@ -23,26 +25,44 @@ const identifyCar = ({ comparisons }) => {
   return isSame ? "car-same" : "car-unconfirmed";
 };
 
-/**
- * @param {Report} report
- * @param {boolean} [isRefused] the issuer was reached, but gave no answer; a second try may bring its findings
- * @returns {{ signal: "yes" | "need" | "no", heading: string, action: string }}
- */
-export const judge = (report, isRefused = false) => {
-  const { verdict, reason, record } = report;
-  if (NOT_GENUINE.includes(verdict)) return { signal: "no", heading: "heading-not-genuine", action: "action-rescan" };
-  if (!record) return { signal: "need", heading: "heading-unchecked", action: "action-again" };
-  if (verdict === "OTHER_CAR") return { signal: "no", heading: "heading-other-car", action: "action-other-car" };
-  if (verdict === "USED") return { signal: "no", heading: "heading-used", action: "action-left" };
+/** The severities, the gravest first, each with its style class and the reasons that a device can find, in their order. */
+const SEVERITIES = [
+  { severity: "stop", signal: "no", codes: "NOT_GENUINE UNKNOWN_ANSWER REVOKED OTHER_CAR SUPERSEDED EXPIRED USED ARRIVED NOT_EXPORTED RESERVED".split(" ") },
+  { severity: "unsettled", signal: "need", codes: ["NOT_CHECKED"] },
+  { severity: "doubt", signal: "need", codes: ["NO_AUTHORITY_KNOWN", "CAR_NOT_COMPARED", "ISSUER_SILENT"] },
+];
 
-  // A status list knows that the car has left, though not whether it has arrived. That is no outage.
-  if (verdict === "VALID" || reason === "exported_or_presented") {
-    if (identifyCar(report) !== "car-same") return { signal: "need", heading: "heading-compare", action: "action-compare" };
-    const mayPass = verdict === "VALID" && !record.simulated && !isRefused;
-    return { signal: mayPass ? "yes" : "need", heading: "heading-same-car", action: mayPass ? "action-release" : "action-again" };
-  }
-  if (["COULD_NOT_CHECK", "STALE_STATUS"].includes(verdict)) return { signal: "need", heading: "heading-status-unknown", action: "action-again" };
-  return { signal: "no", heading: "heading-revoked", action: "action-stop" };
+/** @param {string} verdict @param {string} side */
+const findReasonOfVerdict = (verdict, side) => {
+  if (["VALID", "EXPORTED"].includes(verdict)) return null;
+  if (NOT_GENUINE.includes(verdict)) return "NOT_GENUINE";
+  if (["COULD_NOT_CHECK", "STALE_STATUS"].includes(verdict)) return "NOT_CHECKED";
+  if (verdict === "USED" && side === "IMPORT") return "ARRIVED";
+  return SEVERITIES[0].codes.includes(verdict) ? verdict : "UNKNOWN_ANSWER";
+};
+
+/**
+ * Mirrors `decide_at_border` of libs/border for a device that has no answer of the issuer. The table offline.json there tests both.
+ * @param {Report} report
+ * @param {string} side EXPORT or IMPORT
+ * @param {boolean} [isSilent] the issuer was reached, but gave no answer; a second try may bring its findings
+ * @returns {{ signal: string, severity: string, reasons: string[] }} notes are left out
+ */
+export const decide = (report, side, isSilent = false) => {
+  const ofVerdict = findReasonOfVerdict(report.verdict, side);
+  const car = identifyCar(report);
+  const needsComparison = !SEVERITIES[0].codes.includes(ofVerdict ?? "") && Boolean(report.record || !ofVerdict);
+  const found = [
+    ofVerdict,
+    report.record?.simulated && "NO_AUTHORITY_KNOWN",
+    car === "car-other" && "OTHER_CAR",
+    car === "car-unconfirmed" && needsComparison && "CAR_NOT_COMPARED",
+    isSilent && !ofVerdict && "ISSUER_SILENT",
+  ];
+
+  const reasons = SEVERITIES.flatMap(({ codes }) => codes).filter((code) => found.includes(code));
+  const { signal, severity } = SEVERITIES.find(({ codes }) => codes.includes(reasons[0])) ?? { signal: "yes", severity: "note" };
+  return { signal, severity, reasons };
 };
 
 /** A signed value as a reader abroad knows it. @param {string} field @param {string} value @param {import("./names.js").Entry[]} makes */
@@ -67,9 +87,11 @@ const listSignedValues = ({ record, comparisons }, makes) =>
     return [row];
   });
 
-/** @param {Report} report @param {string} status when the status list was made @param {import("./names.js").Entry[]} makes @param {boolean} isRefused */
-export const renderAnswer = (report, status, makes, isRefused) => {
-  const { signal, heading, action } = judge(report, isRefused);
+/**
+ * @param {Report} report @param {ReturnType<typeof decide>} decision
+ * @param {string} status when the status list was made @param {import("./names.js").Entry[]} makes
+ */
+export const renderAnswer = (report, { signal, severity, reasons }, status, makes) => {
   const isForged = NOT_GENUINE.includes(report.verdict);
   const record = isForged ? null : report.record;
   const texts = {
@@ -79,14 +101,15 @@ export const renderAnswer = (report, status, makes, isRefused) => {
     verdict: word(report.reason === "exported_or_presented" ? report.reason : report.verdict),
     car: word(identifyCar(report)),
     exporter: record?.stated(EXPORTER_CLAIM) ?? "",
-    action: word(action),
+    action: word(`action-${severity}`),
     status,
   };
 
   const answer = document.importNode(template("device-answer"), true);
   answer.querySelector(".signal")?.classList.add(signal);
   answer.querySelector(".signal")?.toggleAttribute("data-finished", signal === "yes");
-  answer.querySelector("h1")?.append(`${{ yes: "✓", need: "!", no: "✕" }[signal]} ${word(heading)}`);
+  answer.querySelector("h1")?.append(`${SYMBOLS[signal]} ${word(`signal-${signal}`)}`);
+  answer.querySelector("h1")?.after(...reasons.map((code) => create("p", word(`reason-${code}`), "reason")));
   for (const [slot, text] of Object.entries(texts)) answer.querySelector(`[data-slot=${slot}]`)?.append(text);
   answer.querySelector(".signed")?.append(...listSignedValues(report, makes));
   if (!record) for (const part of answer.querySelectorAll("[data-if-genuine]")) part.remove();

@@ -1,7 +1,7 @@
 // The verification page: checks a certificate in the browser itself, also without network once the page was opened.
 // Where the browser lacks something for that, or cannot run this script, the form goes to the server.
 
-import { create, judge, renderAnswer, word } from "./answer.js";
+import { create, decide, renderAnswer, word } from "./answer.js";
 import { comparer } from "./names.js";
 import { read } from "./reader.js";
 import { Bundle, Statuses } from "./trust.js";
@@ -143,13 +143,14 @@ const findAnswer = async (fields) => {
   const page = await askIssuer(fields, isRead ? code : null);
   const fromIssuer = page?.getElementById("answer");
 
-  const stopsAlone = isRead && judge(own.report).signal === "no" && !fromIssuer?.querySelector(".signal.no");
+  const side = fields.get("side") === "import" ? "IMPORT" : "EXPORT";
+  const stopsAlone = isRead && decide(own.report, side).signal === "no" && !fromIssuer?.querySelector(".signal.no");
   if (fromIssuer && !stopsAlone) {
     if (own?.report.record) fromIssuer.querySelector("#checked-by-server")?.remove();
     return [...fromIssuer.childNodes];
   }
-  if (!own) return [create("p", word(page ? "action-again" : "no-code"), "note bad")];
-  return [renderAnswer(own.report, element("status").textContent ?? "", own.makes, Boolean(page))];
+  if (!own) return [create("p", word(page ? "reason-NOT_CHECKED" : "no-code"), "note bad")];
+  return [renderAnswer(own.report, decide(own.report, side, Boolean(page)), element("status").textContent ?? "", own.makes)];
 };
 
 /** @param {string} side */

@@ -110,7 +110,7 @@ async fn authoritys_certificate_is_released_only_for_its_car_and_until_it_is_rev
     let revoked = read_answer(&platform, &printed, "revoked", REAL_VIN, "export").await;
 
     assert!(
-        own.contains("Genuine, and the VIN agrees") && own.contains("RELEASE"),
+        own.contains("RELEASE</h1>") && own.contains("the VIN agrees"),
         "{own}"
     );
     assert!(
@@ -140,7 +140,7 @@ async fn flooded_car_is_genuine_and_not_green() {
     let page = read_answer(&platform, &printed, "flooded", REAL_VIN, "import").await;
 
     assert!(
-        page.contains("signal plain need") && page.contains("read what was found"),
+        page.contains("signal plain need") && page.contains("Read what was found"),
         "{page}"
     );
     assert!(page.find("Flood damage").unwrap() < page.find("Is it genuine?").unwrap());
@@ -158,7 +158,7 @@ async fn departed_car_is_genuine_and_its_buyer_has_check_and_pdf_at_one_tap() {
     let buyer = platform.open_buyers_page().await;
 
     assert!(
-        page.contains("Genuine, and the VIN agrees") && page.contains("the exporter's word, not"),
+        page.contains("CHECK FIRST</h1>") && page.contains("the exporter's word, not"),
         "{page}"
     );
     let attribute = |mark: &str, name| {
@@ -174,7 +174,7 @@ async fn departed_car_is_genuine_and_its_buyer_has_check_and_pdf_at_one_tap() {
     ];
     let checked = platform.submit_form("/console/border", &tap).await;
     assert!(
-        checked.contains("Now compare the car</h1>") && checked.contains(tap[0].1),
+        checked.contains("Now compare the car") && checked.contains(tap[0].1),
         "{checked}"
     );
     let pdf = platform

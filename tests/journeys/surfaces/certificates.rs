@@ -1,8 +1,11 @@
 //! No surface gives a certified car a plain yes while a fact stands against it.
 
+mod decisions;
+
 use serde_json::{Value, json};
 
 use super::OTHER_VIN;
+use crate::browser::Session;
 use crate::corrections::car::{Car, start_platform};
 use crate::platform::{
     AUTHORITY, CUSTOMS, EXPORTER, Platform, TO_KAZAKHSTAN, mark_as_not_met, refusal_of, text, today,
@@ -40,7 +43,7 @@ const TABLE: [Adversity; 9] = [
     Adversity::CompanyBarred,
 ];
 
-const SURFACES: [&str; 9] = [
+const SURFACES: [&str; 11] = [
     "case",
     "car",
     "console",
@@ -49,21 +52,46 @@ const SURFACES: [&str; 9] = [
     "border page",
     "terminal",
     "manifest",
+    "manifest page",
+    "public page",
     "buyer's page",
 ];
 
 struct CertifiedCar<'a> {
     car: Car<'a>,
     platform: &'a Platform,
+    /// The address of a gateway without the console.
+    public_gateway: &'a str,
     qr_text: String,
 }
 
+/// A platform whose certificates are real, and a gateway without the console before it.
+struct Border {
+    platform: Platform,
+    public_gateway: String,
+}
+
+impl Border {
+    async fn start() -> Self {
+        let platform =
+            start_platform(|settings| settings.clearance.service.simulated = false).await;
+        Self {
+            public_gateway: platform.start_public_gateway().await,
+            platform,
+        }
+    }
+}
+
 impl<'a> CertifiedCar<'a> {
-    async fn new(platform: &'a Platform) -> Self {
-        let mut car = Car::take_on(platform, TO_KAZAKHSTAN).await;
+    async fn new(border: &'a Border) -> Self {
+        let mut car = Car::take_on(&border.platform, TO_KAZAKHSTAN).await;
         car.submit().await;
         car.certify().await;
+        Self::from_car(border, car).await
+    }
 
+    async fn from_car(border: &'a Border, car: Car<'a>) -> Self {
+        let platform = &border.platform;
         let certificate = platform
             .get(EXPORTER, &car.certificate_path("").await)
             .await;
@@ -71,7 +99,30 @@ impl<'a> CertifiedCar<'a> {
             qr_text: text(&certificate["qrText"]).to_owned(),
             car,
             platform,
+            public_gateway: &border.public_gateway,
         }
+    }
+
+    async fn open_public_page(&self, side: &str) -> String {
+        let form = [
+            ("qr", self.qr_text.as_str()),
+            ("vin", self.car.vin()),
+            ("side", side),
+        ];
+        let form = form_urlencoded::Serializer::new(String::new())
+            .extend_pairs(form)
+            .finish();
+        let request = reqwest::Client::new().post(self.public_gateway).body(form);
+        request.send().await.unwrap().text().await.unwrap()
+    }
+
+    async fn open_manifest_page(&self, session: &Session, side: &str) -> String {
+        let form = [
+            ("codes", self.qr_text.as_str()),
+            ("vins", self.car.vin()),
+            ("side", side),
+        ];
+        session.submit_form("/console/manifest", &form).await
     }
 
     /// A call of customs for the certificate. Returns the response, also if it is a refusal.
@@ -164,6 +215,10 @@ impl<'a> CertifiedCar<'a> {
         let manifest = platform
             .post(CUSTOMS, "/v1/certificates:verifyManifest", ship)
             .await;
+        let manifest_page = self
+            .open_manifest_page(&platform.sign_in(CUSTOMS).await, "export")
+            .await;
+        let public_page = self.open_public_page("export").await;
         let buyers_page = platform.open_buyers_page_of(id).await;
 
         let is_yes = [
@@ -173,9 +228,11 @@ impl<'a> CertifiedCar<'a> {
             has_no_warning(&console) && !console.contains("Customs found"),
             verification["nextCall"] == "ReserveCertificate",
             check["next"].to_string().contains("ReserveCertificate"),
-            border_page.contains("Genuine, and the VIN agrees</h1>"),
+            border_page.contains("signal plain yes"),
             exit_code == 0,
             manifest["allValid"] == true,
+            manifest_page.contains("signal plain yes"),
+            public_page.contains("banner green"),
             has_no_warning(&buyers_page),
         ];
         SURFACES
@@ -188,12 +245,12 @@ impl<'a> CertifiedCar<'a> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_surface_says_yes_to_a_certified_car_with_an_adverse_fact() {
-    let platform = start_platform(|_| {}).await;
-    let honest = CertifiedCar::new(&platform).await;
+    let border = Border::start().await;
+    let honest = CertifiedCar::new(&border).await;
     assert_eq!(honest.list_plain_yeses().await, SURFACES);
 
     for adversity in TABLE {
-        let mut certified = CertifiedCar::new(&platform).await;
+        let mut certified = CertifiedCar::new(&border).await;
         certified.suffer(adversity).await;
 
         assert_eq!(certified.list_plain_yeses().await, [""; 0], "{adversity:?}");
@@ -202,15 +259,16 @@ async fn no_surface_says_yes_to_a_certified_car_with_an_adverse_fact() {
             .await;
         assert_ne!(refusal_of(&reservation), "", "{adversity:?}");
     }
-    platform.stop().await;
+    border.platform.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn difference_stays_open_until_an_authority_sees_the_car_or_gives_a_reason() {
-    let platform = start_platform(|_| {}).await;
+    let border = Border::start().await;
+    let platform = &border.platform;
     let [seen_again, explained] = [
-        CertifiedCar::new(&platform).await,
-        CertifiedCar::new(&platform).await,
+        CertifiedCar::new(&border).await,
+        CertifiedCar::new(&border).await,
     ];
     for certified in [&seen_again, &explained] {
         certified
@@ -263,13 +321,14 @@ async fn difference_stays_open_until_an_authority_sees_the_car_or_gives_a_reason
             .await
             .contains("id=\"differing\"")
     );
-    platform.stop().await;
+    border.platform.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cleared_car_that_has_not_left_still_gets_a_difference_and_a_theft() {
-    let platform = start_platform(|_| {}).await;
-    let mut certified = CertifiedCar::new(&platform).await;
+    let border = Border::start().await;
+    let platform = &border.platform;
+    let mut certified = CertifiedCar::new(&border).await;
     let reservation = certified
         .call(":reserve", json!({ "movement": DECLARATION }))
         .await;
@@ -297,13 +356,14 @@ async fn cleared_car_that_has_not_left_still_gets_a_difference_and_a_theft() {
         .verify_in_terminal(&certified.qr_text, &["--side", "import"])
         .await;
     assert_eq!(exit_code, 1, "{output}");
-    platform.stop().await;
+    border.platform.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn slips_of_an_officer_are_named_and_stop_no_car() {
-    let platform = start_platform(|_| {}).await;
-    let certified = CertifiedCar::new(&platform).await;
+    let border = Border::start().await;
+    let platform = &border.platform;
+    let certified = CertifiedCar::new(&border).await;
 
     let mistyped = certified
         .see(Call::Verify, json!({ "vin": certified.car.vin()[..16] }))
@@ -333,5 +393,5 @@ async fn slips_of_an_officer_are_named_and_stop_no_car() {
         .call(":reserve", json!({ "movement": DECLARATION }))
         .await;
     assert_eq!(refusal_of(&reservation), "");
-    platform.stop().await;
+    border.platform.stop().await;
 }

@@ -23,7 +23,7 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 24] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 25] = [
     ("fonts", &[], &["tokio", "tonic", "sqlx"]),
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
@@ -52,6 +52,12 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 24] = [
     (
         "answer",
         &["api", "charges", "language", "rules", "vocabulary"],
+        &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
+    ),
+    // The decision at a border; clearance and the command line compute it, and pages display it.
+    (
+        "border",
+        &["api", "certificate", "language", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
     // Reads car lists and cost sheets.
@@ -112,7 +118,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 24] = [
 ];
 
 /// Libraries that every service may import.
-const BELOW_SERVICES: [&str; 11] = [
+const BELOW_SERVICES: [&str; 12] = [
     "runtime",
     "cars",
     "vocabulary",
@@ -120,6 +126,7 @@ const BELOW_SERVICES: [&str; 11] = [
     "language-build",
     "api",
     "answer",
+    "border",
     "rpc",
     "storage",
     "access",

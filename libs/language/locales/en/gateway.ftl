@@ -20,9 +20,6 @@ gateway-verify-import = It arrives abroad
 gateway-verify-signed = signed for
 gateway-verify-seen = in front of you
 gateway-verify-not-stated = not stated
-gateway-verify-compare-car = Compare the car with what was signed before you let it go.
-gateway-verify-compare-marked = Compare for yourself what is marked.
-gateway-verify-car-agrees = The car agrees.
 gateway-verify-no-status = no status could be read
 gateway-verify-large-code = Scan the large code of the certificate { $certificate }, and enter its text below.
 gateway-verify-arrived-before = Presented on arrival before, on { $day }.
@@ -43,12 +40,6 @@ gateway-field-battery-tail = battery no. ends
 
 ## What the officer does
 
-gateway-signal-good = GOOD
-gateway-signal-compare = COMPARE
-gateway-signal-stop = STOP
-gateway-signal-wait = WAIT
-gateway-signal-ask-again = ASK AGAIN
-gateway-signal-not-checked = NOT CHECKED
 
 ## One sentence for each verdict of VerifyCertificate
 

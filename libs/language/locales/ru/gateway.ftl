@@ -20,9 +20,6 @@ gateway-verify-import = Она прибыла за границу
 gateway-verify-signed = подписано
 gateway-verify-seen = перед вами
 gateway-verify-not-stated = не указано
-gateway-verify-compare-car = Прежде чем пропустить машину, сверьте её с подписанными данными.
-gateway-verify-compare-marked = Сверьте сами отмеченное.
-gateway-verify-car-agrees = Машина совпадает.
 gateway-verify-no-status = состояние прочитать не удалось
 gateway-verify-large-code = Считайте большой код сертификата { $certificate } и введите его текст ниже.
 gateway-verify-arrived-before = Уже предъявлен по прибытии { $day }.
@@ -43,12 +40,6 @@ gateway-field-battery-tail = конец № бат.
 
 ## What the officer does
 
-gateway-signal-good = ГОДЕН
-gateway-signal-compare = СВЕРЬТЕ
-gateway-signal-stop = СТОП
-gateway-signal-wait = ЖДИТЕ
-gateway-signal-ask-again = СПРОСИТЕ СНОВА
-gateway-signal-not-checked = НЕ ПРОВЕРЕНО
 
 ## One sentence for each verdict of VerifyCertificate
 

@@ -20,9 +20,6 @@ gateway-verify-import = 抵达境外
 gateway-verify-signed = 证书所载
 gateway-verify-seen = 眼前车辆
 gateway-verify-not-stated = 未载明
-gateway-verify-compare-car = 放行前请将实车与签名内容核对。
-gateway-verify-compare-marked = 请自行核对标出的项目。
-gateway-verify-car-agrees = 车辆相符。
 gateway-verify-no-status = 未能读取状态
 gateway-verify-large-code = 请扫描证书 { $certificate } 上的大二维码，并在下方输入其内容。
 gateway-verify-arrived-before = 此前已于 { $day } 在到达地出示。
@@ -43,12 +40,6 @@ gateway-field-battery-tail = 电池编号末位
 
 ## What the officer does
 
-gateway-signal-good = 有效
-gateway-signal-compare = 请核对
-gateway-signal-stop = 不予放行
-gateway-signal-wait = 请等待
-gateway-signal-ask-again = 请重新查询
-gateway-signal-not-checked = 未能核验
 
 ## One sentence for each verdict of VerifyCertificate
 

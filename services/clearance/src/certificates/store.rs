@@ -150,7 +150,18 @@ impl IssuedCertificate {
             car.overridden.clear();
         }
 
+        // A reservation says on which declaration the car leaves.
+        let (licence_used_for, is_reserved_for_other_declaration) = match &self.state {
+            CertificateState::Reserved { reservation } => {
+                let is_other =
+                    !licence_used_for.is_empty() && licence_used_for != reservation.movement;
+                (String::new(), is_other)
+            }
+            _ => (licence_used_for, false),
+        };
+
         Caveats {
+            is_reserved_for_other_declaration,
             is_banned_after_use: used_on.is_some()
                 && case.exit.is_none()
                 && case.barred

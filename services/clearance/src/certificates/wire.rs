@@ -10,6 +10,9 @@ pub(crate) mod warnings;
 
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
+use tongguan_border::wire::{encode_comparisons, encode_decision, identify_car};
+use tongguan_border::{BorderFacts, NextCall, decide_at_border};
+use tongguan_cars::evidence::encode_findings;
 use tongguan_certificate::{Certificate, MatchResult, SeenOnCar, SignedCheckpoint, TrustBundle};
 use tongguan_rpc::{Invalid, Violations, tag_trace, wire};
 use tongguan_vocabulary::FieldFault;
@@ -26,7 +29,7 @@ use crate::certificates::store::IssuedCertificate;
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::wire::encode_number_warnings;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
-use verified::{decode_observed_values, encode_comparisons};
+use verified::decode_observed_values;
 
 pub(crate) use alerts::decode_country;
 pub(crate) use background::{encode_background, encode_headline};
@@ -289,20 +292,12 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
         CertificateState::Expired => pb::Verdict::Expired,
     };
 
-    let has_exited = checked
-        .background
-        .as_ref()
-        .is_some_and(|background| background.sources.exit.is_some());
     let background = encode_background(checked.background);
     let mut warnings = warnings::encode_caveats(&checked.caveats);
     warnings.extend(warnings::warn_of_mistyped_vin(&checked.comparisons));
-    pb::CertificateCheck {
-        car_identity: next_step::identify_car(&checked.comparisons).into(),
-        next_call: if checked.caveats.forbids_next_call() {
-            String::new()
-        } else {
-            next_step::choose_next_call(verdict, &checked.next, has_exited).to_owned()
-        },
+    let comparisons = encode_comparisons(&checked.comparisons);
+    let mut check = pb::CertificateCheck {
+        car_identity: identify_car(&comparisons).into(),
         verdict: verdict.into(),
         differing_fields: issued.list_differing_fields(),
         override_reason: if checked.caveats.is_stopped() {
@@ -310,16 +305,33 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
         } else {
             issued.car.overridden.clone()
         },
-        certificate: Some(pb::Certificate {
-            headline: background.headline,
-            sources: background.sources,
-            conditions: background::encode_conditions(checked.conditions),
-            warnings,
-            ..encode_without_envelope(issued)
-        }),
-        comparisons: encode_comparisons(&checked.comparisons),
-        next: checked.next.into_iter().map(str::to_owned).collect(),
-    }
+        comparisons,
+        next: checked.next.iter().copied().map(str::to_owned).collect(),
+        ..pb::CertificateCheck::default()
+    };
+    let certificate = pb::Certificate {
+        headline: background.headline,
+        sources: background.sources,
+        conditions: background::encode_conditions(checked.conditions),
+        warnings,
+        ..encode_without_envelope(issued)
+    };
+
+    let mut facts = BorderFacts::from_check(&check, &certificate);
+    facts.add_findings(&encode_findings(checked.findings));
+    facts.add_outcome(checked.outcome);
+    facts.remarks.extend(checked.remarks);
+    let (decision, next_call) = decide_at_border(&facts);
+
+    let allowed_call = next_call
+        .map(NextCall::name)
+        .filter(|call| checked.next.contains(call));
+    allowed_call
+        .unwrap_or_default()
+        .clone_into(&mut check.next_call);
+    check.decision = Some(encode_decision(&decision));
+    check.certificate = Some(certificate);
+    check
 }
 
 pub(crate) fn encode_trust_bundle(service: &Certificates, bundle: &TrustBundle) -> pb::TrustBundle {

@@ -148,11 +148,6 @@ console-case-state-expired = expired
 
 ## Alerts at the border
 
-console-border-alert-reported-stolen = The car was reported stolen in China after its export.
-console-border-alert-theft-not-checked = The register of stolen cars did not answer.
-console-border-alert-other-destination = The certificate is for another country. It says nothing about your import rules.
-console-border-alert-open-difference = Customs has recorded a difference.
-console-border-alert-misses-last-day = The car leaves too late for its destination.
 
 ## Verdicts on a certificate
 

@@ -148,11 +148,6 @@ console-case-state-expired = истекло
 
 ## Alerts at the border
 
-console-border-alert-reported-stolen = После вывоза машина заявлена в Китае как похищенная.
-console-border-alert-theft-not-checked = Реестр похищенных машин не ответил.
-console-border-alert-other-destination = Сертификат выдан для другой страны и ничего не говорит о ваших правилах ввоза.
-console-border-alert-open-difference = Таможня записала расхождение.
-console-border-alert-misses-last-day = Машина уходит слишком поздно для страны назначения.
 
 ## Verdicts on a certificate
 

@@ -148,11 +148,6 @@ console-case-state-expired = 已过期
 
 ## Alerts at the border
 
-console-border-alert-reported-stolen = 该车出口后在中国被报盗抢。
-console-border-alert-theft-not-checked = 盗抢车辆登记库未应答。
-console-border-alert-other-destination = 该证书适用于其他国家，不证明符合贵国的进口规定。
-console-border-alert-open-difference = 海关已记录车证不符。
-console-border-alert-misses-last-day = 车辆离境过晚，目的国不予准入。
 
 ## Verdicts on a certificate
 

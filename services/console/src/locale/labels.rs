@@ -23,7 +23,6 @@ code_labels! {
     car_fact_label => "console-car-fact",
     short_answer_label => "console-short-answer",
     case_state_label => "console-case-state",
-    border_alert_label => "console",
     certificate_verdict_label => "console-certificate",
     case_event_label => "console-case-event",
     certificate_state_label => "console-certificate",
@@ -196,7 +195,6 @@ mod tests {
     fn every_enum_value_has_a_label() {
         for (prefix, name) in [
             ("console", "tongguan.clearance.v1.CaseState"),
-            ("console", "tongguan.clearance.v1.BorderAlert"),
             ("answer", "tongguan.common.v1.SourceKind"),
             ("console-certificate", "tongguan.clearance.v1.Verdict"),
             (

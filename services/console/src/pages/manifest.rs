@@ -5,18 +5,18 @@ use std::cmp::Reverse;
 use askama::Template;
 use axum::body::Body;
 use http::Response;
-use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1::{
     ManifestLine, ManifestVerification, Side, VerifyManifestRequest,
 };
-use tongguan_language::headline::Headline;
+use tongguan_border::headline::read_headline;
+use tongguan_border::{Decision, Reason, ShipDecision, Signal, StatedReason};
+use tongguan_language::headline::{Headline, HeadlineKind};
 
 use super::{Page, PageContext};
 use crate::address;
 use crate::api::refusal_error;
-use crate::border::{Banner, BorderSignal};
+use crate::border::SignalExt as _;
 use crate::form;
-use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::scan;
 use crate::texts::text;
@@ -24,65 +24,71 @@ use crate::texts::text;
 /// Maximum number of certificates in one JSON request.
 const MAX_CERTIFICATES: usize = 1_500;
 
-/// Helpers with which the templates display a [`ManifestLine`].
-trait ManifestLineExt {
-    fn signal(&self) -> BorderSignal;
+/// One car of the ship.
+struct CarRow {
+    line: ManifestLine,
+    decision: Decision,
+}
 
+impl CarRow {
     /// `None` if the signature is not valid.
-    fn to_headline(&self) -> Option<Headline>;
-
-    fn to_banner(&self, locale: &Locale) -> Banner;
-}
-
-impl ManifestLineExt for ManifestLine {
-    fn signal(&self) -> BorderSignal {
-        let signal = BorderSignal::from(self.verdict());
-        if self.warnings.is_empty() {
-            signal
-        } else {
-            signal.max(BorderSignal::CheckFirst)
-        }
-    }
-
     fn to_headline(&self) -> Option<Headline> {
-        (!self.vin.is_empty()).then(|| read_headline(self.headline.as_ref(), self.simulated))
-    }
-
-    fn to_banner(&self, locale: &Locale) -> Banner {
-        let kind = self.to_headline().map(|headline| headline.kind);
-        Banner::new(
-            self.signal(),
-            self.signal() == BorderSignal::Release,
-            kind,
-            locale,
-        )
+        let line = &self.line;
+        (!line.vin.is_empty()).then(|| read_headline(line.headline.as_ref(), line.simulated))
     }
 }
 
-/// Helpers with which the templates display a [`ManifestVerification`].
-trait ManifestVerificationExt {
-    /// An outage or a missing list of VINs gives `CheckFirst`, not `Stop`. Missing certificates do too, unless they outnumber
-    /// the `unread` files, which may contain them.
-    fn signal(&self, has_manifest_vins: bool, unread: usize) -> BorderSignal;
+/// The answer about a ship.
+struct Ship {
+    /// Without its lines.
+    answer: ManifestVerification,
+    decision: Decision,
+    /// The worst first.
+    cars: Vec<CarRow>,
 }
 
-impl ManifestVerificationExt for ManifestVerification {
-    fn signal(&self, has_manifest_vins: bool, unread: usize) -> BorderSignal {
-        let has_mismatch = self.vins_without_certificate.len() > unread
-            || !self.vins_not_on_manifest.is_empty()
-            || !self.vins_twice.is_empty();
-        if has_mismatch
-            || self
-                .lines
-                .iter()
-                .any(|line| line.signal() == BorderSignal::Stop)
-        {
-            BorderSignal::Stop
-        } else if self.all_valid && has_manifest_vins && unread == 0 {
-            BorderSignal::Release
-        } else {
-            BorderSignal::CheckFirst
+impl Ship {
+    fn new(mut answer: ManifestVerification, decision: ShipDecision) -> Self {
+        let lines = std::mem::take(&mut answer.lines).into_iter();
+        let mut cars: Vec<CarRow> = lines
+            .zip(decision.lines)
+            .map(|(line, decision)| CarRow { line, decision })
+            .collect();
+        cars.sort_by_key(|car| Reverse(car.decision.severity()));
+
+        Self {
+            answer,
+            decision: decision.whole,
+            cars,
         }
+    }
+
+    /// The number of cars with each signal that occurs, the worst first.
+    fn count_cars(&self) -> Vec<(Signal, usize)> {
+        let groups = self
+            .cars
+            .chunk_by(|first, second| first.decision.signal() == second.decision.signal());
+        groups
+            .map(|cars| (cars[0].decision.signal(), cars.len()))
+            .collect()
+    }
+
+    /// The reasons that no line has.
+    fn list_own_reasons(&self) -> Vec<Reason> {
+        let reasons = self
+            .decision
+            .reasons()
+            .iter()
+            .filter_map(StatedReason::known);
+        reasons.filter(|reason| reason.is_about_ship()).collect()
+    }
+
+    /// The weakest certificate names the ship.
+    fn find_weakest_headline(&self) -> Option<HeadlineKind> {
+        self.cars
+            .iter()
+            .filter_map(|car| Some(car.to_headline()?.kind))
+            .min()
     }
 }
 
@@ -90,8 +96,7 @@ impl ManifestVerificationExt for ManifestVerification {
 #[template(path = "manifest.html")]
 struct ManifestPage {
     layout: Layout,
-    found: Option<(Banner, ManifestVerification)>,
-    good: usize,
+    found: Option<Ship>,
     problem: &'static str,
     /// Names of the files without a readable code.
     unread: Vec<String>,
@@ -106,7 +111,6 @@ pub(super) async fn show_manifest_form(
     render_page(&ManifestPage {
         layout: context.layout("border"),
         found: None,
-        good: 0,
         problem: "",
         unread: Vec::new(),
         vins: String::new(),
@@ -157,25 +161,15 @@ pub(super) async fn verify_ship_manifest(
             side: side.into(),
             ..Default::default()
         };
-        let mut answer = context.gateway.call(&request_body).await?;
-        answer.lines.sort_by_key(|line| Reverse(line.signal()));
+        let answer = context.gateway.call(&request_body).await?;
 
-        // The weakest certificate names the ship.
-        let kinds = answer
-            .lines
-            .iter()
-            .filter_map(|line| Some(line.to_headline()?.kind));
-        let signal = answer.signal(!vins.is_empty(), unread.len());
-        let is_good = answer.all_valid && unread.is_empty();
-        Some((Banner::new(signal, is_good, kinds.min(), locale), answer))
+        let mut decision = ShipDecision::read(&answer, side, !vins.is_empty());
+        decision.add_unread_files(unread.len(), answer.vins_without_certificate.len());
+        Some(Ship::new(answer, decision))
     };
 
-    let good = found.iter().flat_map(|(_, answer)| &answer.lines);
     Ok(render_page(&ManifestPage {
         layout: context.layout("border"),
-        good: good
-            .filter(|line| line.signal() == BorderSignal::Release)
-            .count(),
         problem: if found.is_none() || !unread.is_empty() {
             text!(locale.language, "console-no-code")
         } else {
@@ -185,38 +179,4 @@ pub(super) async fn verify_ship_manifest(
         unread,
         vins: typed,
     }))
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-
-    #[test]
-    fn ship_is_released_when_every_vin_has_one_valid_certificate() {
-        let answer = |verdict: &str, twice: &[&str], without: &[&str]| -> ManifestVerification {
-            let answer = json!({
-                "allValid": verdict == "VERDICT_VALID" && without.is_empty(), "lines": [{ "verdict": verdict }],
-                "vinsTwice": twice, "vinsWithoutCertificate": without,
-            });
-            crate::api::message_from_json(answer)
-        };
-        let valid = |twice: &[&str], without: &[&str]| answer("VERDICT_VALID", twice, without);
-
-        assert_eq!(valid(&[], &[]).signal(true, 0), BorderSignal::Release);
-        assert_eq!(valid(&[], &[]).signal(false, 0), BorderSignal::CheckFirst);
-        assert_eq!(valid(&["A"], &[]).signal(true, 0), BorderSignal::Stop);
-        assert_eq!(valid(&[], &["A"]).signal(true, 0), BorderSignal::Stop);
-        // The file without a readable code may be the missing certificate.
-        assert_eq!(valid(&[], &["A"]).signal(true, 1), BorderSignal::CheckFirst);
-        assert_eq!(valid(&[], &["A", "B"]).signal(true, 1), BorderSignal::Stop);
-        assert_eq!(valid(&[], &[]).signal(true, 1), BorderSignal::CheckFirst);
-
-        let revoked = answer("VERDICT_REVOKED", &[], &[]);
-        assert_eq!(revoked.signal(true, 0), BorderSignal::Stop);
-        let away = answer("VERDICT_COULD_NOT_CHECK", &[], &[]);
-        assert_eq!(away.signal(true, 0), BorderSignal::CheckFirst);
-        assert_eq!(away.lines[0].signal(), BorderSignal::CheckFirst);
-    }
 }

@@ -1,16 +1,17 @@
 //! The page that verifies a certificate, for anybody. Its script shows the server's answer, or its own without network.
 
 pub(super) mod device;
-mod words;
 
 use askama::Template;
 use axum::body::Body;
 use http::Response;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{
-    self, CertificateCheck, CheckCertificateRequest, Comparison, Side, Verdict, Verification,
+    self, CarIdentity, CertificateCheck, CheckCertificateRequest, Comparison, Side, Verification,
     VerifyCertificateRequest, certificate,
 };
+use tongguan_border::wire::{identify_car, read_decision};
+use tongguan_border::{Decision, Reason, Severity, Signal};
 use tongguan_certificate::make_in_two_scripts;
 use tongguan_language::Message;
 use tongguan_language::headline::{Headline, HeadlineKind};
@@ -19,7 +20,8 @@ use tongguan_language::user_text::quote;
 use super::{Page, PublicContext, validate_id};
 use crate::api::{ApiError, GatewayClient, default_if_refused};
 use crate::border::{
-    CertificateCheckExt as _, ComparisonExt as _, SignedCertificateRecord, VerificationExt as _,
+    CertificateCheckExt as _, ComparisonExt as _, SignalExt as _, SignedCertificateRecord,
+    VerificationExt as _,
 };
 use crate::browser_request::BrowserRequest;
 use crate::form::{MultipartForm, read_public_multipart};
@@ -29,7 +31,6 @@ use crate::pictures::ScanError;
 use crate::texts::{TEXTS, message, text};
 use crate::user::User;
 use crate::{address, scan};
-use words::AnswerWords;
 
 /// Maximum size of a form with a photograph, in bytes.
 const MAX_FORM_BYTES: u64 = 32 << 20;
@@ -46,28 +47,31 @@ const SIGNED_FIELDS: [(&str, Message); 7] = [
 ];
 
 /// The texts `verify-…` that `answer.js` chooses from.
-const DEVICE_ANSWERS: [&str; 21] = [
-    "heading-not-genuine",
-    "heading-unchecked",
-    "heading-other-car",
-    "heading-revoked",
-    "heading-used",
-    "heading-status-unknown",
-    "heading-compare",
-    "heading-same-car",
+const DEVICE_ANSWERS: [&str; 6] = [
     "genuine-yes",
     "genuine-no",
     "genuine-unknown",
     "car-same",
     "car-other",
     "car-unconfirmed",
-    "action-release",
-    "action-compare",
-    "action-again",
-    "action-rescan",
-    "action-other-car",
-    "action-stop",
-    "action-left",
+];
+
+/// The reasons that `answer.js` can find.
+const DEVICE_REASONS: [Reason; 14] = [
+    Reason::NotGenuine,
+    Reason::UnknownAnswer,
+    Reason::Revoked,
+    Reason::OtherCar,
+    Reason::Superseded,
+    Reason::Expired,
+    Reason::Used,
+    Reason::Arrived,
+    Reason::NotExported,
+    Reason::Reserved,
+    Reason::NotChecked,
+    Reason::NoAuthorityKnown,
+    Reason::CarNotCompared,
+    Reason::IssuerSilent,
 ];
 
 #[derive(Template)]
@@ -97,7 +101,7 @@ struct TypedValues {
 struct VerificationResult {
     verification: Verification,
     record: SignedCertificateRecord,
-    words: AnswerWords,
+    decision: Decision,
     /// Absent unless the certificate is genuine.
     headline: Option<Headline>,
     /// Absent if the user is no customs officer, if the car is arriving, or if the gateway refuses the check.
@@ -145,6 +149,23 @@ impl VerifyPage {
             .chain(others)
             .map(|(code, message)| (code.to_owned(), message.text(language)))
             .collect();
+        words.extend(
+            DEVICE_REASONS
+                .map(|reason| (format!("reason-{}", reason.code()), reason.text(language))),
+        );
+        words.extend(
+            [Signal::Release, Signal::CheckFirst, Signal::Stop]
+                .map(|signal| (format!("signal-{}", signal.class()), signal.label(language))),
+        );
+        words.extend(
+            [
+                ("note", Severity::Note),
+                ("doubt", Severity::Doubt),
+                ("unsettled", Severity::Unsettled),
+                ("stop", Severity::Stop),
+            ]
+            .map(|(code, severity)| (format!("action-{code}"), severity.instruction(language))),
+        );
         words.extend(
             locale
                 .certificate_verdicts()
@@ -213,13 +234,31 @@ impl VerificationResult {
 
     /// True if the form is now for the next car, which has another VIN.
     fn is_finished(&self) -> bool {
-        matches!(
-            self.verification.verdict(),
-            Verdict::Valid | Verdict::Exported
-        ) && self.verification.differing_fields.is_empty()
+        self.decision.severity() <= Severity::Doubt
+            && self.verification.differing_fields.is_empty()
             && self
                 .find_comparison("vin")
                 .is_some_and(|comparison| comparison.agrees)
+    }
+
+    fn answer_whether_genuine(&self) -> Message {
+        if self.headline.is_some() {
+            message!("verify-genuine-yes")
+        } else if self.decision.has(Reason::NotGenuine) {
+            message!("verify-genuine-no")
+        } else {
+            message!("verify-genuine-unknown")
+        }
+    }
+
+    fn answer_whether_same_car(&self) -> Message {
+        match identify_car(&self.verification.comparisons) {
+            CarIdentity::Same => message!("verify-car-same"),
+            CarIdentity::Other => message!("verify-car-other"),
+            CarIdentity::Unconfirmed | CarIdentity::Unspecified => {
+                message!("verify-car-unconfirmed")
+            }
+        }
     }
 }
 
@@ -351,10 +390,7 @@ async fn verify_certificate(
     Ok(VerificationResult {
         photographed,
         record,
-        words: AnswerWords::choose(
-            &verification,
-            headline.as_ref().map(|headline| headline.kind),
-        ),
+        decision: read_decision(&verification),
         headline,
         verification,
         check,

@@ -33,7 +33,7 @@ async fn next_car_is_not_compared_with_the_vin_of_the_last_one() {
         let texts = [("text", code), ("vin", VIN)];
         let form = Request::post("/console/border");
         let page = env.send_form(form, &texts, &[]).await.text;
-        assert_eq!(page.contains("<b>RELEASE"), !kept, "{page}");
+        assert_eq!(page.contains("RELEASE</h1>"), !kept, "{page}");
         assert_eq!(page.contains(&format!("value=\"{VIN}\"")), kept, "{page}");
     }
 }
@@ -107,7 +107,7 @@ async fn fallback_verifies_an_arrival_for_a_browser_whose_session_has_ended() {
     ];
     let page = env.send_form(form, &texts, &[]).await;
 
-    page.assert_shows(&["<b>RELEASE", "The server made this check"]);
+    page.assert_shows(&["RELEASE</h1>", "The server made this check"]);
     let calls = env.calls.lock().unwrap();
     let (call, bearer, body) = calls.last().unwrap();
     assert_eq!(

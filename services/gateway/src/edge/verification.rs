@@ -9,12 +9,14 @@ use http::request::Parts;
 use http::{Method, Response, header};
 use pbjson_types::Timestamp;
 use serde_json::Value;
-use tongguan_answer::headline::{read_headline, translate_warning};
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_api::clearance::v1::sources::Recorder;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{self as pb, Side, Verdict, comparison};
 use tongguan_api::common::v1::CarFinding;
+use tongguan_border::headline::{read_headline, translate_warning};
+use tongguan_border::wire::read_decision;
+use tongguan_border::{Reason, Signal};
 use tongguan_language::findings::describe_finding;
 use tongguan_language::user_text::quote;
 use tongguan_language::{Language, Message, SHARED_TEXTS, message, text};
@@ -47,80 +49,38 @@ const CAR_FIELDS: [(&str, Message); 6] = [
     ("battery_tail", message!("gateway-field-battery-tail")),
 ];
 
-/// The advice that the page gives a border officer about a certificate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum AdviceForBorderOfficer {
-    Good,
-    Compare,
-    Wait,
-    AskAgain,
-    NotChecked,
-    Stop,
-}
+fn render_banner(signal: Signal, sentences: &[&str], language: Language) -> String {
+    let colour = match signal {
+        Signal::Release => "green",
+        Signal::CheckFirst => "amber",
+        Signal::Stop => "red",
+    };
+    let sentences: Vec<String> = sentences
+        .iter()
+        .map(|sentence| escape_html(sentence))
+        .collect();
 
-impl AdviceForBorderOfficer {
-    /// Chooses the advice for a certificate's verdict. `Good` needs a valid certificate and a car that matches it. Any other
-    /// verdict, including one that this version does not know, never lets the car pass.
-    fn for_verdict(verdict: Verdict, car_matches: bool) -> Self {
-        match verdict {
-            Verdict::Valid | Verdict::Exported if car_matches => Self::Good,
-            Verdict::Valid | Verdict::Exported => Self::Compare,
-            Verdict::Reserved => Self::Wait,
-            Verdict::StaleStatus => Self::AskAgain,
-            Verdict::CouldNotCheck => Self::NotChecked,
-            _ => Self::Stop,
-        }
-    }
-
-    fn render_banner(self, sentence: &str, language: Language) -> String {
-        let (colour, word) = match self {
-            Self::Good => ("green", message!("gateway-signal-good")),
-            Self::Compare => ("amber", message!("gateway-signal-compare")),
-            Self::Wait => ("amber", message!("gateway-signal-wait")),
-            Self::AskAgain => ("amber", message!("gateway-signal-ask-again")),
-            Self::NotChecked => ("amber", message!("gateway-signal-not-checked")),
-            Self::Stop => ("red", message!("gateway-signal-stop")),
-        };
-
-        render_banner(colour, word.text(language), sentence)
-    }
-}
-
-fn render_banner(colour: &str, heading: &str, sentence: &str) -> String {
     format!(
-        "<p class='banner {colour}'><strong>{heading}</strong>{}</p>",
-        escape_html(sentence)
+        "<p class='banner {colour}'><strong>{}</strong>{}</p>",
+        signal.label(language),
+        sentences.join("<br>")
     )
 }
 
-/// Renders the advice with the certificate's headline. Unless an authority may stand behind a good certificate, its title takes
-/// the place of the advice.
-fn render_advice_and_headline(
-    advice: AdviceForBorderOfficer,
-    verification: &pb::Verification,
-    language: Language,
-) -> String {
-    let sentence = explain_verdict(verification, language);
+/// Renders the decision, the verdict and the certificate's headline.
+fn render_decision_and_headline(verification: &pb::Verification, language: Language) -> String {
+    let decision = read_decision(verification);
+    let mut sentences = decision.list_objections(language);
+    sentences.push(decision.severity().instruction(language));
+
+    let mut html = render_banner(decision.signal(), &sentences, language);
+    html += &html_paragraph(&explain_verdict(verification, language));
     if verification.record_json.is_empty() {
-        return advice.render_banner(&sentence, language);
+        return html;
     }
 
     let headline = read_headline(verification.headline.as_ref(), verification.simulated);
-    let kind = headline.kind;
-    let is_good = matches!(
-        advice,
-        AdviceForBorderOfficer::Good | AdviceForBorderOfficer::Compare
-    );
-    let mut html = if is_good && !kind.allows_release() {
-        render_banner(
-            "amber",
-            kind.title(language),
-            &format!("{} {sentence}", kind.meaning(language)),
-        )
-    } else {
-        advice.render_banner(&sentence, language) + &html_paragraph(&kind.describe(language))
-    };
-
+    html += &html_paragraph(&headline.kind.describe(language));
     for note in headline.notes(language) {
         html += &render_caution(&note);
     }
@@ -166,8 +126,9 @@ pub(super) async fn verify_certificate(
         ),
         Err(status) => {
             // A failed call says nothing about the certificate, so it must not look like a refusal of the car.
-            let banner = AdviceForBorderOfficer::NotChecked
-                .render_banner(&failure::summarize_status(&status).message, language);
+            let cause = failure::summarize_status(&status).message;
+            let sentences = [Reason::NotChecked.text(language), &cause];
+            let banner = render_banner(Signal::CheckFirst, &sentences, language);
             let mut response = render_page(&banner, language);
             *response.status_mut() = failure::grpc_status_to_http_response(&status).status();
             response
@@ -251,36 +212,16 @@ fn render_page(content: &str, language: Language) -> Response<Body> {
     with_header(response, header::CACHE_CONTROL, "no-store")
 }
 
-/// Renders the result as HTML: a coloured banner with the advice, the signed data of the car, its export, and the age of the
+/// Renders the result as HTML: a coloured banner with the decision, the signed data of the car, its export, and the age of the
 /// status.
 fn render_verification_result(verification: &pb::Verification, language: Language) -> String {
-    let signal =
-        match AdviceForBorderOfficer::for_verdict(verification.verdict(), verification.car_matches)
-        {
-            AdviceForBorderOfficer::Good if !verification.warnings.is_empty() => {
-                AdviceForBorderOfficer::Wait
-            }
-            signal => signal,
-        };
-    let mut html = render_advice_and_headline(signal, verification, language);
+    let mut html = render_decision_and_headline(verification, language);
 
     for warning in &verification.warnings {
         html += &render_caution(translate_warning(warning, language));
     }
     for finding in &verification.car_findings {
         html += &render_finding(finding, language);
-    }
-    match signal {
-        AdviceForBorderOfficer::Good => {
-            html += &html_paragraph(text!(language, "gateway-verify-car-agrees"));
-        }
-        AdviceForBorderOfficer::Compare if verification.comparisons.is_empty() => {
-            html += &html_paragraph(text!(language, "gateway-verify-compare-car"));
-        }
-        AdviceForBorderOfficer::Compare => {
-            html += &html_paragraph(text!(language, "gateway-verify-compare-marked"));
-        }
-        _ => {}
     }
 
     if let Ok(record) = serde_json::from_str::<Value>(&verification.record_json) {
@@ -460,25 +401,6 @@ mod tests {
         assert_eq!(
             other_car.text(Language::English),
             "Genuine certificate, but for another car."
-        );
-    }
-
-    #[test]
-    fn only_valid_or_exported_certificate_with_matching_car_shows_green() {
-        let good_verdicts = |car_matches| -> Vec<Verdict> {
-            all_verdicts()
-                .filter(|verdict| {
-                    AdviceForBorderOfficer::for_verdict(*verdict, car_matches)
-                        == AdviceForBorderOfficer::Good
-                })
-                .collect()
-        };
-
-        assert_eq!(good_verdicts(true), [Verdict::Valid, Verdict::Exported]);
-        assert_eq!(good_verdicts(false), []);
-        assert_eq!(
-            AdviceForBorderOfficer::for_verdict(Verdict::Unspecified, true),
-            AdviceForBorderOfficer::Stop
         );
     }
 }

@@ -73,7 +73,13 @@ async fn submitted_form_shows_the_verdict_and_the_escaped_signed_values() {
         assert_eq!(request.presented, Some(Presented::QrText("TG1:A B".into())));
         Ok(Verification {
             verdict: Verdict::Exported.into(),
-            car_matches: request.seen.is_some_and(|seen| seen.vin == VIN),
+            comparisons: Vec::from_iter(request.seen.map(|seen| {
+                tongguan_api::clearance::v1::Comparison {
+                    field: "vin".into(),
+                    agrees: seen.vin == VIN,
+                    ..Default::default()
+                }
+            })),
             record_json: r#"{"vehicle": {"make": "<b>"}, "destination": "KE"}"#.into(),
             ..Default::default()
         })
@@ -85,9 +91,9 @@ async fn submitted_form_shows_the_verdict_and_the_escaped_signed_values() {
     let (_, not_compared) = fetch_page(&env, submitted_form(form)).await;
 
     assert_eq!(status, 200);
-    assert!(compared.contains("green'><strong>GOOD<"), "{compared}");
+    assert!(compared.contains("green'><strong>RELEASE<"), "{compared}");
     assert!(compared.contains("&lt;b&gt;") && compared.contains("destination KE"));
-    assert!(not_compared.contains("amber'><strong>COMPARE<"));
+    assert!(not_compared.contains("amber'><strong>CHECK FIRST<"));
 }
 
 #[tokio::test]
@@ -97,5 +103,5 @@ async fn outage_of_clearance_is_shown_as_not_checked() {
     let (status, page) = fetch_page(&env, submitted_form("qr=TG1%3AA")).await;
 
     assert_eq!(status, 503);
-    assert!(page.contains("amber'><strong>NOT CHECKED<"), "{page}");
+    assert!(page.contains("amber'><strong>CHECK FIRST<"), "{page}");
 }

@@ -8,12 +8,14 @@ mod trust;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use serde_json::json;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
-use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1 as clearance;
+use tongguan_border::headline::read_headline;
+use tongguan_border::wire::{encode_decision, read_decision};
+use tongguan_border::{BorderFacts, Decision, IssuerReach, Reason, Severity, decide_at_border};
 use tongguan_certificate::verify::VerifyOptions;
 use tongguan_certificate::{Digest, Report, SeenOnCar, Sources, Timestamp, Verdict, verify};
 use tongguan_language::Language;
@@ -31,12 +33,12 @@ use crate::Settings;
 /// Help text about the exit codes.
 const EXIT_CODES: &str = "\
 Exit codes:
-- 0: VALID, or EXPORTED on the importing side; also for a test certificate, unless --refuse-test is given
-- 1: REVOKED, OTHER_CAR, USED, EXPIRED, MALFORMED, or any other refusal
+- 0: the decision is RELEASE, or CHECK FIRST for a doubt; also for a test certificate, unless --refuse-test is given
+- 1: the decision is STOP, as for REVOKED, OTHER_CAR, USED, EXPIRED or MALFORMED
 - 2: wrong usage, or input that cannot be read
 - 3: the issuer could not be reached
-- 4: COULD_NOT_CHECK or STALE_STATUS: the certificate could be neither confirmed nor rejected; check again.
-  Also a genuine certificate whose car has an open difference, or leaves too late; read the warning
+- 4: the decision is CHECK FIRST, and the car must wait: the check is incomplete (COULD_NOT_CHECK, STALE_STATUS), or something is
+  unsettled, such as an open difference or another destination
 
 With --json the result is printed on standard output for every exit code. With exit code 2 or 3, nothing was verified.
 The JSON then has the verdict COULD_NOT_CHECK, the reason input_unreadable or issuer_unreachable, and a field named error.";
@@ -140,6 +142,15 @@ enum BorderSide {
     Import,
 }
 
+impl From<BorderSide> for clearance::Side {
+    fn from(side: BorderSide) -> Self {
+        match side {
+            BorderSide::Export => Self::Export,
+            BorderSide::Import => Self::Import,
+        }
+    }
+}
+
 /// Parses an age with its unit; returns seconds.
 fn parse_age_in_seconds(text: &str) -> Result<u64, String> {
     [("s", 1), ("m", 60), ("h", 3_600), ("d", 86_400)]
@@ -187,6 +198,16 @@ struct Verification {
     /// Why `--refuse-test` does not let a good certificate pass.
     #[serde(skip_serializing_if = "Option::is_none")]
     refused: Option<TestRefusal>,
+    /// What to do with the car.
+    #[serde(serialize_with = "serialize_decision")]
+    decision: Decision,
+}
+
+fn serialize_decision<S: Serializer>(
+    decision: &Decision,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    encode_decision(decision).serialize(serializer)
 }
 
 #[derive(Clone, Copy, Serialize)]
@@ -202,14 +223,23 @@ impl Verification {
         let record = self.report.record.as_ref()?;
         Some(read_headline(self.headline.as_ref(), record.simulated))
     }
+}
 
-    fn find_test_refusal(&self) -> Option<TestRefusal> {
-        match self.to_headline()?.kind {
-            _ if !self.report.verdict.allows_passage() => None,
-            HeadlineKind::Test => Some(TestRefusal::TestCertificate),
-            HeadlineKind::NoAuthorityKnown => Some(TestRefusal::TestNotChecked),
-            _ => None,
+impl TestRefusal {
+    fn to_reason(self) -> Reason {
+        match self {
+            Self::TestCertificate => Reason::TestRefused,
+            Self::TestNotChecked => Reason::TestNotChecked,
         }
+    }
+}
+
+fn find_test_refusal(report: &Report, headline: Option<HeadlineKind>) -> Option<TestRefusal> {
+    match headline? {
+        _ if !report.verdict.allows_passage() => None,
+        HeadlineKind::Test => Some(TestRefusal::TestCertificate),
+        HeadlineKind::NoAuthorityKnown => Some(TestRefusal::TestNotChecked),
+        _ => None,
     }
 }
 
@@ -310,10 +340,30 @@ impl VerifyArgs {
             .filter(|_| issuer_answer.sources.is_none());
 
         let certified_vehicle = report.record.as_ref().map(|record| &record.vehicle);
-        let mut verification = Verification {
-            photograph_matches: photograph
-                .zip(certified_vehicle)
-                .map(|(bytes, vehicle)| vehicle.photograph == Some(Digest::of(&bytes))),
+        let photograph_matches = photograph
+            .zip(certified_vehicle)
+            .map(|(bytes, vehicle)| vehicle.photograph == Some(Digest::of(&bytes)));
+
+        let response = issuer_answer.response.as_deref();
+        let reach = match (response, &self.bundle) {
+            (Some(_), _) => IssuerReach::Answered,
+            (None, Some(_)) => IssuerReach::NotAsked,
+            (None, None) => IssuerReach::Silent,
+        };
+        let mut facts = BorderFacts::from_report(&report, self.side.into(), reach, response);
+        let refused = find_test_refusal(&report, facts.headline).filter(|_| self.refuse_test);
+        facts.remarks.extend(refused.map(TestRefusal::to_reason));
+        if photograph_matches == Some(false) {
+            facts.remarks.push(Reason::OtherPhotograph);
+        }
+
+        let (mut decision, _) = decide_at_border(&facts);
+        if let Some(response) = response {
+            decision = decision.with_newer_reasons(&read_decision(response));
+        }
+
+        let verification = Verification {
+            photograph_matches,
             report,
             issuer_says: issuer_answer.verdict,
             declaration: issuer_answer.declaration,
@@ -326,16 +376,14 @@ impl VerifyArgs {
                 .map(|condition| print::choose_translation(condition, language))
                 .collect(),
             warnings: issuer_answer.warnings,
-            refused: None,
+            refused,
+            decision,
             root_key: trust.root_key,
             sources_signed_at: statement.as_ref().map(|statement| statement.issued_at),
             sources: issuer_answer
                 .sources
                 .or(statement.map(|statement| statement.sources)),
         };
-        if self.refuse_test {
-            verification.refused = verification.find_test_refusal();
-        }
 
         if self.json {
             output::print_json(&verification);
@@ -343,17 +391,10 @@ impl VerifyArgs {
             print::print_verification(&verification, self.bundle.is_none(), self.why, language);
         }
 
-        if verification.photograph_matches == Some(false) {
-            return Err(CommandError::No);
-        }
-        match (verification.report.verdict, verification.refused) {
-            (Verdict::CouldNotCheck | Verdict::StaleStatus, _)
-            | (_, Some(TestRefusal::TestNotChecked)) => Err(CommandError::Inconclusive),
-            (verdict, None) if verdict.allows_passage() && issuer_answer.needs_officer => {
-                Err(CommandError::Inconclusive)
-            }
-            (verdict, None) if verdict.allows_passage() => Ok(()),
-            _ => Err(CommandError::No),
+        match verification.decision.severity() {
+            Severity::Note | Severity::Doubt => Ok(()),
+            Severity::Unsettled => Err(CommandError::Inconclusive),
+            Severity::Stop => Err(CommandError::No),
         }
     }
 

@@ -13,6 +13,8 @@ pub struct Caveats {
     pub difference: Option<OpenDifference>,
     /// The export declaration that has used the licence without this car so far; empty if none has.
     pub licence_used_for: String,
+    /// True if it is reserved for another declaration than the one that has used its licence.
+    pub is_reserved_for_other_declaration: bool,
     /// The last day to ship under today's rules and trip, if it is earlier than the signed one.
     pub earlier_last_day: Option<Date>,
     /// True if the car is planned to leave, or has left, after that day.
@@ -26,11 +28,6 @@ impl Caveats {
         difference
             .flat_map(|difference| difference.fields.clone())
             .collect()
-    }
-
-    /// True if no response may name a call that takes the car on.
-    pub fn forbids_next_call(&self) -> bool {
-        self.is_banned_after_use || self.misses_last_day
     }
 
     /// True if the open difference stops the car.

@@ -5,7 +5,7 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_vocabulary::Country;
 
 use crate::certificates::service::abroad::caller_country;
-use crate::certificates::service::verified::{Verification, Verifications};
+use crate::certificates::service::verified::{Verifications, Viewer};
 use crate::certificates::wire;
 use crate::error::Error;
 
@@ -21,19 +21,21 @@ pub(crate) fn find_token_warning<T>(
 pub(crate) async fn verify_certificate(
     service: &Verifications,
     caller: Option<&Caller>,
+    token_warning: Option<pb::LicenceBatchWarning>,
     request: pb::VerifyCertificateRequest,
 ) -> Result<pb::Verification, Error> {
-    let country = wire::decode_country(&request.country)?;
+    let country = choose_country(caller, &request.country)?;
     let refuses_test = request.refuse_test;
     let (presented, seen, side) = wire::decode_verify_request(request)?;
 
-    let mut verifications = [service
-        .verify_certificate(caller, &presented, &seen, side)
-        .await];
-    add_alerts(service, caller, country, &mut verifications).await;
-
-    let [mut verified] = verifications;
+    let viewer = Viewer {
+        caller,
+        side,
+        country,
+    };
+    let mut verified = service.verify_certificate(viewer, &presented, &seen).await;
     if let Some(caller) = caller {
+        service.alert_on_wrong_country(caller, &verified).await;
         service
             .note_authoritys_comparison(caller, &mut verified, seen)
             .await;
@@ -42,11 +44,12 @@ pub(crate) async fn verify_certificate(
     if refuses_test {
         verified.refuse_if_test();
     }
-    let (findings, conditions) = service.read_findings_and_conditions(&mut verified).await;
+
+    let conditions = service.read_conditions(&mut verified).await;
     Ok(wire::encode_verification(
         verified,
-        findings,
         conditions,
+        token_warning,
         &service.config.contact,
     ))
 }
@@ -54,40 +57,28 @@ pub(crate) async fn verify_certificate(
 pub(crate) async fn verify_manifest(
     service: &Verifications,
     caller: Option<&Caller>,
+    token_warning: Option<pb::LicenceBatchWarning>,
     request: pb::VerifyManifestRequest,
 ) -> Result<pb::ManifestVerification, Error> {
-    let country = wire::decode_country(&request.country)?;
+    let country = choose_country(caller, &request.country)?;
     let refuses_test = request.refuse_test;
     let request = wire::decode_manifest(request)?;
 
-    let mut manifest = service.verify_manifest(caller, request).await;
-    add_alerts(service, caller, country, &mut manifest.lines).await;
-    if refuses_test {
-        manifest
-            .lines
-            .iter_mut()
-            .for_each(Verification::refuse_if_test);
-    }
-
-    Ok(wire::encode_manifest(manifest))
-}
-
-/// Adds alerts about theft and a wrong destination to the results. If the caller is an officer in another country than the
-/// destination, also records that.
-async fn add_alerts(
-    service: &Verifications,
-    caller: Option<&Caller>,
-    stated_country: Option<Country>,
-    verifications: &mut [Verification],
-) {
-    let country = caller.and_then(caller_country).or(stated_country);
-    service
-        .add_theft_and_destination_alerts(verifications, country)
-        .await;
-
-    if let Some(caller) = caller {
-        for line in &*verifications {
+    let mut manifest = service.verify_manifest(caller, country, request).await;
+    for line in &mut manifest.lines {
+        if let Some(caller) = caller {
             service.alert_on_wrong_country(caller, line).await;
         }
+        if refuses_test {
+            line.refuse_if_test();
+        }
     }
+
+    Ok(wire::encode_manifest(manifest, token_warning))
+}
+
+/// The country of the caller's token, or else the one that the request states.
+fn choose_country(caller: Option<&Caller>, stated: &str) -> Result<Option<Country>, Error> {
+    let stated = wire::decode_country(stated)?;
+    Ok(caller.and_then(caller_country).or(stated))
 }

@@ -1,23 +1,18 @@
 //! What customs abroad must know beyond the certificate: the car was reported stolen, or it is bound for another country.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
 use tongguan_certificate::Side;
 use tongguan_rpc::PeerError;
-use tongguan_vocabulary::evidence::FindingKind;
-use tongguan_vocabulary::{Country, Tenant, Vin};
+use tongguan_vocabulary::Country;
 use uuid::Uuid;
 
 use super::verified::{Verification, Verifications};
 use crate::cases::domain::Case;
-use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::store::AuditEvent;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
-
-/// The most vehicles in one request to the registry.
-const VEHICLES_PER_REQUEST: usize = 200;
 
 /// A warning about a genuine certificate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,72 +27,30 @@ pub(crate) enum CertificateAlert {
     MissesLastDay,
 }
 
+impl Verification {
+    /// Adds an alert if the exported car is reported stolen, or if its destination is not `country`, where it is presented.
+    pub(super) fn add_theft_and_destination_alerts(&mut self, country: Option<Country>) {
+        let Some(record) = &self.report.record else {
+            return;
+        };
+        if self.side == Side::Import
+            && differs_from_destination(record.destination.as_str(), country)
+        {
+            self.alerts.push(CertificateAlert::OtherDestination);
+        }
+
+        // Before the export, a theft suspends the certificate itself.
+        if let Some(car) = self.car.as_ref().filter(|_| self.exported.is_some()) {
+            self.alerts.extend(match car.is_reported_stolen() {
+                Some(true) => Some(CertificateAlert::ReportedStolen),
+                Some(false) => None,
+                None => Some(CertificateAlert::TheftNotChecked),
+            });
+        }
+    }
+}
+
 impl Verifications {
-    /// Adds an alert to each verified certificate whose exported car is reported stolen, or whose destination is not `country`,
-    /// where it is presented.
-    pub(crate) async fn add_theft_and_destination_alerts(
-        &self,
-        verifications: &mut [Verification],
-        country: Option<Country>,
-    ) {
-        let mut exported_by_owner: BTreeMap<Tenant, Vec<(Vin, &mut Verification)>> =
-            BTreeMap::new();
-        for verification in verifications {
-            let Some(record) = &verification.report.record else {
-                continue;
-            };
-
-            if verification.side == Side::Import
-                && differs_from_destination(record.destination.as_str(), country)
-            {
-                verification.alerts.push(CertificateAlert::OtherDestination);
-            }
-
-            // Only exported cars are checked for theft here. Before the export, a theft suspends the certificate itself.
-            if verification.exported.is_some()
-                && let Some((owner, _)) = verification.case.clone()
-            {
-                let vin = record.vehicle.vin;
-                exported_by_owner
-                    .entry(owner)
-                    .or_default()
-                    .push((vin, verification));
-            }
-        }
-
-        for (owner, mut verifications) in exported_by_owner {
-            for chunk in verifications.chunks_mut(VEHICLES_PER_REQUEST) {
-                self.add_theft_alerts(&owner, chunk).await;
-            }
-        }
-    }
-
-    /// Asks the registry about these exported cars of one tenant, and adds an alert for each stolen one. If the registry is down,
-    /// all get the alert that theft was not checked.
-    async fn add_theft_alerts(
-        &self,
-        owner: &Tenant,
-        verifications: &mut [(Vin, &mut Verification)],
-    ) {
-        let vins: Vec<Vin> = verifications.iter().map(|(vin, _)| *vin).collect();
-
-        match self.peers.get_vehicles(owner, &vins).await {
-            Ok(vehicles) => {
-                for ((_, verification), vehicle) in verifications.iter_mut().zip(vehicles) {
-                    if vehicle.as_ref().is_some_and(is_reported_stolen) {
-                        verification.alerts.push(CertificateAlert::ReportedStolen);
-                    }
-                }
-            }
-            Err(error) => {
-                tracing::warn!(%error, "exported cars were verified without the registry");
-                for (_, verification) in verifications {
-                    verification.alerts.push(CertificateAlert::TheftNotChecked);
-                }
-            }
-        }
-    }
-
     /// Tells the issuer and the exporter that an officer of another country has the certificate, once for each country.
     ///
     /// Only an officer's own token counts, because anybody can name a country in a request.
@@ -210,13 +163,6 @@ fn differs_from_destination(destination: &str, country: Option<Country>) -> bool
             country.as_str() == destination || destination == "EU" && country.is_in_eu();
         !is_destination && country.as_str() != "CN" && !destination.starts_with('X')
     })
-}
-
-fn is_reported_stolen(vehicle: &VehicleEvidence) -> bool {
-    vehicle
-        .alerts()
-        .iter()
-        .any(|alert| alert.kind == FindingKind::Stolen)
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use uuid::Uuid;
 use super::abroad::{caller_country, ensure_not_stolen};
 use super::requests::{ArrivalRequest, CertificateActionRequest};
 use super::reservations::office_name;
-use super::verified::{ExportRecord, PresentedCertificate, Verification, Verifications};
+use super::verified::{ExportRecord, PresentedCertificate, Verification, Verifications, Viewer};
 use crate::cases::domain::Case;
 use crate::cases::domain::RecordId;
 use crate::cases::store::AuditEvent;
@@ -131,14 +131,12 @@ impl Verifications {
         presented: &PresentedCertificate,
         seen: &SeenOnCar,
     ) -> Verification {
-        let mut verifications = [self
-            .verify_certificate(Some(caller), presented, seen, Side::Import)
-            .await];
-        self.add_theft_and_destination_alerts(&mut verifications, caller_country(caller))
-            .await;
-
-        let [verified] = verifications;
-        verified
+        let viewer = Viewer {
+            caller: Some(caller),
+            side: Side::Import,
+            country: caller_country(caller),
+        };
+        self.verify_certificate(viewer, presented, seen).await
     }
 
     /// Returns a caller that acts within the tenant that owns the certificate, if the caller is importing customs or an

@@ -1,7 +1,10 @@
 //! Customs checks a certificate against the car in front of it, and learns what it can do next.
 
+use std::sync::Arc;
+
 use tongguan_access::Caller;
-use tongguan_certificate::{Comparison, Condition, SeenOnCar};
+use tongguan_border::Reason;
+use tongguan_certificate::{Certificate, Comparison, Condition, Outcome, SeenOnCar};
 use uuid::Uuid;
 
 use super::reservations::find_own_reservation;
@@ -9,6 +12,7 @@ use super::sources::Background;
 use super::{Certificates, compare_with_car};
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::timeline::COMPARED;
+use crate::cases::domain::evidence::CarFinding;
 use crate::cases::store::AuditEvent;
 use crate::certificates::domain::car::{Witness, is_mistyped_vin};
 use crate::certificates::domain::caveats::Caveats;
@@ -23,6 +27,10 @@ pub(crate) struct CustomsCheckResult {
     pub(crate) background: Option<Background>,
     pub(crate) conditions: Vec<Condition>,
     pub(crate) caveats: Caveats,
+    pub(crate) findings: Vec<CarFinding>,
+    /// The reasons of the decision that no other field shows.
+    pub(crate) remarks: Vec<Reason>,
+    pub(crate) outcome: Outcome,
     /// True if the caller's office holds the reservation.
     pub(crate) is_own_reservation: bool,
     /// The RPCs that the certificate allows this caller, without those that need an override reason.
@@ -33,28 +41,38 @@ impl Certificates {
     /// Compares a certificate with the car. A difference is stored, so that the certificate can then be reserved or used only
     /// with a reason.
     pub(crate) async fn check_certificate(
-        &self,
+        self: &Arc<Self>,
         caller: &Caller,
         (id, seen): (Uuid, SeenOnCar),
     ) -> Result<CustomsCheckResult, Error> {
         self.issuer.ensure_signing_not_blocked()?;
 
         // An outage does not fail the check, because the car is judged again when its certificate is reserved or used.
-        match self.approve_or_suspend(caller, id).await {
-            Err(Error::Peer(error)) => {
-                tracing::warn!(%error, "a car was checked without its current evidence");
-            }
-            result => drop(result?),
-        }
-
+        let tenant = &caller.tenant;
         let issued = self.get_certificate(caller, id).await?;
-        let background = self.certificate_background(caller, &issued).await?;
-        let conditions = self.read_conditions(&caller.tenant, issued.case).await?;
-        let comparisons = compare_with_car(&issued, &seen)?;
-        let issued = self
-            .record_comparison(caller, issued, &comparisons, self.witness_of(caller))
+        let mut cars = self.read_cars_with_evidence(tenant, &[issued]).await?;
+        let mut car = Box::pin(self.apply_and_store_standing(caller, cars.swap_remove(0))).await?;
+        self.add_findings(tenant, std::slice::from_mut(&mut car))
+            .await;
+
+        let comparisons = compare_with_car(&car.issued, &seen)?;
+        let compared = self
+            .record_comparison(
+                caller,
+                car.issued.clone(),
+                &comparisons,
+                self.witness_of(caller),
+            )
             .await?;
-        let caveats = self.read_caveats(&caller.tenant, &issued).await?;
+        (car.issued.car, car.issued.border) = (compared.car, compared.border);
+
+        let signed = Certificate::from_cose(&car.issued.cose)?;
+        let background = self.derive_background(tenant, &car.case, signed.record());
+        let (caveats, remarks) = (car.list_caveats(), car.list_remarks());
+        let conditions = self
+            .list_conditions(tenant, car.current.as_ref(), car.case.decision)
+            .await;
+        let issued = car.issued;
 
         let own_reservation =
             find_own_reservation(&issued, &caller.tenant, caller, &self.config.authorities);
@@ -66,6 +84,9 @@ impl Certificates {
             background,
             conditions,
             caveats,
+            findings: car.findings,
+            remarks,
+            outcome: signed.record().decision.outcome,
         })
     }
 

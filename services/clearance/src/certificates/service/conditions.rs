@@ -9,7 +9,7 @@ use uuid::Uuid;
 use super::Certificates;
 use crate::cases::domain::current_judgement::{CurrentJudgement, is_condition};
 use crate::cases::domain::evidence::RuleReason;
-use crate::cases::domain::{Case, Decision, State};
+use crate::cases::domain::{Case, Decision};
 use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -64,7 +64,10 @@ impl Certificates {
     ) -> Result<BTreeMap<Uuid, String>, Error> {
         let mut by_batch: BTreeMap<Uuid, Vec<Uuid>> = BTreeMap::new();
         for case in cases {
-            if let (State::Certified, Some(batch)) = (case.state, case.batch) {
+            if let Some(batch) = case
+                .batch
+                .filter(|_| case.is_certified() && !case.is_certificate_used)
+            {
                 by_batch.entry(batch).or_default().push(case.id);
             }
         }

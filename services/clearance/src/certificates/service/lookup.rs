@@ -9,7 +9,6 @@ use uuid::Uuid;
 
 use super::standing::CertifiedCar;
 use super::verified::{PresentedCertificate, Verifications};
-use crate::cases::domain::Case;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -125,19 +124,12 @@ impl Verifications {
         certificates: &[IssuedCertificate],
         now: OffsetDateTime,
     ) -> Result<Vec<CertifiedCar>, Error> {
-        let ids: Vec<Uuid> = certificates.iter().map(|issued| issued.case).collect();
-        let cases = self.case_store.find_cases(tenant, &ids).await?;
-        let cases: BTreeMap<Uuid, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
-
-        let mut cars = Vec::with_capacity(certificates.len());
-        for issued in certificates {
-            let id = issued.case;
-            let case = cases.get(&id).ok_or(Error::CaseNotFound { id })?;
-            cars.push(CertifiedCar::new(case.clone(), issued.clone(), None));
-        }
-        self.certificates
-            .apply_standings(tenant, &mut cars, now)
+        let service = &self.certificates;
+        let mut cars = service
+            .read_cars_with_evidence(tenant, certificates)
             .await?;
+        service.apply_standings(tenant, &mut cars, now).await?;
+        service.add_findings(tenant, &mut cars).await;
         Ok(cars)
     }
 }

@@ -13,7 +13,6 @@ use super::sources::Background;
 use crate::cases::domain::Case;
 use crate::cases::domain::case::ExpiryLimit;
 use crate::cases::domain::evidence::CarFinding;
-use crate::cases::service::judge::current_evidence::AvailableEvidence;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -64,25 +63,10 @@ impl Certificates {
 
     /// The current findings about the car of a case. If the case cannot be read, they say that nothing was checked.
     pub(super) async fn read_findings(&self, tenant: &Tenant, case_id: Uuid) -> Vec<CarFinding> {
-        match self.case_store.find_case(tenant, case_id).await {
-            Ok(Some(mut case)) => self.disclose_findings(tenant, &mut case, None).await,
-            Ok(None) => warn_of_unread_findings(&Error::CaseNotFound { id: case_id }),
-            Err(error) => warn_of_unread_findings(&error.into()),
-        }
-    }
-
-    /// The findings about the car of a case, from the evidence that the caller has read, or else from fresh evidence.
-    pub(super) async fn disclose_findings(
-        &self,
-        tenant: &Tenant,
-        case: &mut Case,
-        evidence: Option<AvailableEvidence>,
-    ) -> Vec<CarFinding> {
         let reading = async {
-            match evidence {
-                Some(mut evidence) => self.cases.disclose_car(tenant, case, &mut evidence).await,
-                None => self.cases.read_disclosure(tenant, case).await,
-            }
+            let case = self.case_store.find_case(tenant, case_id).await?;
+            let mut case = case.ok_or(Error::CaseNotFound { id: case_id })?;
+            self.cases.read_disclosure(tenant, &mut case).await
         };
         Box::pin(reading).await.map_or_else(
             |error| warn_of_unread_findings(&error),

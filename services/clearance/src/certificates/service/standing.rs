@@ -14,6 +14,7 @@ use crate::cases::domain::Case;
 use crate::cases::domain::calendar::GuardedTime;
 use crate::cases::domain::current_judgement::CurrentJudgement;
 use crate::cases::domain::decision::ChangeAfterDecision;
+use crate::cases::domain::evidence::CarFinding;
 use crate::cases::domain::judgement::Approval;
 use crate::cases::service::judge::current_evidence::{AvailableEvidence, CurrentEvidence};
 use crate::cases::service::judge::judging::JudgedCase;
@@ -33,6 +34,8 @@ pub(crate) struct CertifiedCar {
     pub(crate) current: Option<CurrentJudgement>,
     /// The failure of a service without which the car could not be judged.
     pub(crate) outage: Option<PeerError>,
+    /// Empty until [`Certificates::add_findings`] has read them.
+    pub(crate) findings: Vec<CarFinding>,
     licence_used_for: String,
     judged: Option<JudgedCase>,
     standing: Standing,
@@ -51,6 +54,7 @@ impl CertifiedCar {
             evidence,
             current: None,
             outage: None,
+            findings: Vec::new(),
             licence_used_for: String::new(),
             judged: None,
             standing: Standing::Holds,

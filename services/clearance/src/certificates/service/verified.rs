@@ -6,10 +6,11 @@ use std::sync::Arc;
 use futures::StreamExt as _;
 use time::OffsetDateTime;
 use tongguan_access::Caller;
-use tongguan_certificate::{Condition, Live, Reason, Report, SeenOnCar, Side, VerifyOptions};
+use tongguan_border::Reason as BorderReason;
+use tongguan_certificate::{Condition, Live, Report, SeenOnCar, Side, VerifyOptions};
 use tongguan_language::headline::HeadlineKind;
 use tongguan_rpc::Tasks;
-use tongguan_vocabulary::{Clock, Tenant};
+use tongguan_vocabulary::{Clock, Country, Tenant};
 use uuid::Uuid;
 
 use super::Certificates;
@@ -83,6 +84,14 @@ pub(crate) enum TestRefusal {
     NotChecked,
 }
 
+/// Who verifies a certificate, and where.
+#[derive(Clone, Copy)]
+pub(crate) struct Viewer<'a> {
+    pub(crate) caller: Option<&'a Caller>,
+    pub(crate) side: Side,
+    pub(crate) country: Option<Country>,
+}
+
 pub(crate) struct Verification {
     pub(crate) report: Report,
     pub(crate) id: Option<Uuid>,
@@ -96,9 +105,13 @@ pub(crate) struct Verification {
     /// True if the caller's office recorded the arrival.
     pub(crate) is_own_arrival: bool,
     /// The certificate and its case as they stand, if the certificate is genuine.
-    car: Option<Box<CertifiedCar>>,
+    pub(super) car: Option<Box<CertifiedCar>>,
     /// Empty until [`Verifications::add_background`] has added them.
     pub(crate) caveats: Caveats,
+    /// The findings about the car; empty unless the certificate is genuine.
+    pub(crate) findings: Vec<CarFinding>,
+    /// The reasons of the decision that no other field shows.
+    pub(crate) remarks: Vec<BorderReason>,
     pub(crate) side: Side,
     pub(crate) alerts: Vec<CertificateAlert>,
     /// `None` until [`Verifications::add_background`] has added it.
@@ -127,18 +140,6 @@ impl Verification {
             _ => {}
         }
     }
-
-    /// True if the certificate allows its car to be on a ship. If the request names no `side` of the border, a car that was
-    /// exported and has not arrived yet counts too.
-    fn is_cleared_for_loading(&self, side: Option<Side>) -> bool {
-        let on_its_way = self.report.reason == Reason::Used
-            && self
-                .exported
-                .as_ref()
-                .is_some_and(|export| export.arrival.is_none());
-        !self.caveats.is_banned_after_use
-            && (self.report.verdict.allows_passage() || side.is_none() && on_its_way)
-    }
 }
 
 /// The result of verifying all certificates of a ship, and of comparing them with the VINs on its manifest.
@@ -147,7 +148,9 @@ pub(crate) struct ManifestCheck {
     pub(crate) without_certificate: Vec<String>,
     pub(crate) unlisted: Vec<String>,
     pub(crate) duplicates: Vec<String>,
-    pub(crate) all_valid: bool,
+    /// False if the request names no VINs.
+    pub(crate) has_vins: bool,
+    pub(crate) side: Option<Side>,
     pub(crate) at: OffsetDateTime,
 }
 
@@ -171,26 +174,29 @@ impl Verifications {
     /// COULD_NOT_CHECK. A reservation by the caller's own office does not count against the certificate.
     pub(crate) async fn verify_certificate(
         &self,
-        caller: Option<&Caller>,
+        viewer: Viewer<'_>,
         presented: &PresentedCertificate,
         seen: &SeenOnCar,
-        side: Side,
     ) -> Verification {
         let mut lookups = self
             .look_up_certificates(std::slice::from_ref(presented))
             .await;
-        self.verify_with_lookup(caller, presented, lookups.swap_remove(0), seen, side)
+        self.verify_with_lookup(viewer, presented, lookups.swap_remove(0), seen)
             .await
     }
 
     async fn verify_with_lookup(
         &self,
-        caller: Option<&Caller>,
+        viewer: Viewer<'_>,
         presented: &PresentedCertificate,
         lookup: Lookup,
         seen: &SeenOnCar,
-        side: Side,
     ) -> Verification {
+        let Viewer {
+            caller,
+            side,
+            country,
+        } = viewer;
         let Lookup {
             id,
             found,
@@ -206,7 +212,9 @@ impl Verifications {
             .zip(caller)
             .filter(|_| side == Side::Export)
             .and_then(|((owner, issued), caller)| {
-                find_own_reservation(issued, owner, caller, &self.config.authorities).cloned()
+                // An officer without an organisation has reserved it under the name of its authority.
+                let office = self.act_as_importing_office(caller, owner)?;
+                find_own_reservation(issued, owner, &office, &self.config.authorities).cloned()
             });
         let stored = stored.map(|(_, issued)| issued);
         let live = match own_reservation {
@@ -237,8 +245,10 @@ impl Verifications {
             .zip(case.as_ref())
             .and_then(|(caller, (owner, _))| self.act_as_importing_office(caller, owner))
             .map(|office| office_name(&office));
-        Verification {
+        let mut verified = Verification {
             caveats: Caveats::default(),
+            findings: Vec::new(),
+            remarks: Vec::new(),
             is_own_arrival: arrival
                 .is_some_and(|arrival| Some(&arrival.office) == own_office.as_ref()),
             report,
@@ -254,7 +264,9 @@ impl Verifications {
             background: None,
             test_refusal: None,
             at: now,
-        }
+        };
+        verified.add_theft_and_destination_alerts(country);
+        verified
     }
 
     /// Lets what an authority's officer saw before the export follow the car. A failure changes no verdict.
@@ -294,7 +306,7 @@ impl Verifications {
         }
     }
 
-    /// Adds the headline, the sources and the caveats to a genuine certificate.
+    /// Adds the headline, the sources, the findings and the caveats to a genuine certificate.
     pub(crate) fn add_background(&self, verified: &mut Verification) {
         let (Some(record), Some((tenant, _)), Some(car)) =
             (&verified.report.record, &verified.case, &verified.car)
@@ -306,6 +318,8 @@ impl Verifications {
             .certificates
             .derive_background(tenant, &car.case, record);
         verified.caveats = car.list_caveats();
+        verified.findings.clone_from(&car.findings);
+        verified.remarks = car.list_remarks();
         if verified.caveats.is_stopped() {
             verified.alerts.push(CertificateAlert::OpenDifference);
         }
@@ -314,31 +328,21 @@ impl Verifications {
         }
     }
 
-    /// The findings and the conditions of a genuine certificate's car. They come from the evidence by which the car was judged,
-    /// so that no finding contradicts the verdict.
-    pub(crate) async fn read_findings_and_conditions(
-        &self,
-        verified: &mut Verification,
-    ) -> (Vec<CarFinding>, Vec<Condition>) {
-        let (Some((tenant, _)), Some(mut car)) = (&verified.case, verified.car.take()) else {
-            return (Vec::new(), Vec::new());
+    /// The requirements that the car of a genuine certificate has still to meet.
+    pub(crate) async fn read_conditions(&self, verified: &mut Verification) -> Vec<Condition> {
+        let (Some((tenant, _)), Some(car)) = (&verified.case, verified.car.take()) else {
+            return Vec::new();
         };
-
-        let decision = car.case.decision.clone();
-        tokio::join!(
-            self.certificates
-                .disclose_findings(tenant, &mut car.case, car.evidence.take()),
-            self.certificates
-                .list_conditions(tenant, car.current.as_ref(), decision),
-        )
+        self.certificates
+            .list_conditions(tenant, car.current.as_ref(), car.case.decision)
+            .await
     }
 
     /// Verifies many texts on all cores, and keeps their order.
     async fn verify_in_parallel(
         &self,
-        caller: Option<&Caller>,
+        viewer: Viewer<'_>,
         texts: Vec<String>,
-        side: Side,
     ) -> Vec<Verification> {
         const CHUNK_SIZE: usize = 64;
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
@@ -347,8 +351,14 @@ impl Verifications {
         futures::stream::iter(chunks)
             .map(|chunk| {
                 let service = self.clone();
-                let caller = caller.cloned();
+                let caller = viewer.caller.cloned();
+                let Viewer { side, country, .. } = viewer;
                 self.tasks.run_to_completion(async move {
+                    let viewer = Viewer {
+                        caller: caller.as_ref(),
+                        side,
+                        country,
+                    };
                     let nothing_seen = SeenOnCar::default();
                     let chunk: Vec<_> = chunk.into_iter().map(PresentedCertificate::Text).collect();
                     let lookups = service.look_up_certificates(&chunk).await;
@@ -356,13 +366,7 @@ impl Verifications {
                     let mut verifications = Vec::with_capacity(CHUNK_SIZE);
                     for (presented, lookup) in chunk.iter().zip(lookups) {
                         let mut verified = service
-                            .verify_with_lookup(
-                                caller.as_ref(),
-                                presented,
-                                lookup,
-                                &nothing_seen,
-                                side,
-                            )
+                            .verify_with_lookup(viewer, presented, lookup, &nothing_seen)
                             .await;
                         service.add_background(&mut verified);
                         // A ship has thousands of cars, and its lines show nothing more of their cases.
@@ -382,6 +386,7 @@ impl Verifications {
     pub(crate) async fn verify_manifest(
         &self,
         caller: Option<&Caller>,
+        country: Option<Country>,
         request: ManifestRequest,
     ) -> ManifestCheck {
         let ManifestRequest {
@@ -390,9 +395,14 @@ impl Verifications {
             side,
         } = request;
 
-        let verifications = self
-            .verify_in_parallel(caller, texts, side.unwrap_or_default())
-            .await;
+        let viewer = Viewer {
+            caller,
+            side: side.unwrap_or_default(),
+            country,
+        };
+        let mut verifications = self.verify_in_parallel(viewer, texts).await;
+        mark_cars_left_behind(&mut verifications);
+
         let records = verifications
             .iter()
             .filter_map(|verification| verification.report.record.as_ref());
@@ -420,32 +430,29 @@ impl Verifications {
             .map(|(vin, _)| (*vin).to_owned())
             .collect();
 
-        let are_certificates_valid = !verifications.is_empty()
-            && verifications
-                .iter()
-                .all(|verification| verification.is_cleared_for_loading(side));
-        // The cars of one declaration are cleared one after the other, so only a car without any of them was left behind.
-        let declarations: BTreeSet<&str> = verifications
-            .iter()
-            .filter_map(|verification| Some(verification.exported.as_ref()?.declaration.as_str()))
-            .collect();
-        let has_car_left_behind = verifications.iter().any(|verification| {
-            let declaration = verification.caveats.licence_used_for.as_str();
-            !declaration.is_empty() && !declarations.contains(declaration)
-        });
-
-        let all_valid = are_certificates_valid
-            && !has_car_left_behind
-            && without_certificate.is_empty()
-            && unlisted.is_empty()
-            && duplicates.is_empty();
         ManifestCheck {
             lines: verifications,
             without_certificate,
             unlisted,
             duplicates: duplicates.into_iter().collect(),
-            all_valid,
+            has_vins: !vins.is_empty(),
+            side,
             at: self.clock.now(),
+        }
+    }
+}
+
+/// The cars of one declaration are cleared one after the other, so only a car without any of them was left behind.
+fn mark_cars_left_behind(lines: &mut [Verification]) {
+    let declarations: BTreeSet<String> = lines
+        .iter()
+        .filter_map(|line| Some(line.exported.as_ref()?.declaration.clone()))
+        .collect();
+
+    for line in lines {
+        let declaration = &line.caveats.licence_used_for;
+        if !declaration.is_empty() && !declarations.contains(declaration) {
+            line.remarks.push(BorderReason::LeftBehind);
         }
     }
 }
@@ -461,8 +468,8 @@ fn count_vins<'v>(vins: impl Iterator<Item = &'v str>) -> BTreeMap<&'v str, usiz
 
 #[cfg(test)]
 mod tests {
-    use tongguan_certificate::qr;
     use tongguan_certificate::verify::extract_cose;
+    use tongguan_certificate::{Reason, qr};
 
     use super::*;
 

@@ -3,9 +3,14 @@
 use std::collections::BTreeMap;
 
 use tongguan_api::clearance::v1 as pb;
+use tongguan_border::wire::{
+    encode_comparisons, encode_decision, encode_decision_without_texts, encode_verdict,
+    identify_car,
+};
+use tongguan_border::{BorderFacts, NextCall, ShipDecision, decide_at_border, list_facts_of_lines};
 use tongguan_cars::evidence::encode_findings;
 use tongguan_certificate::verify::Outcome as CheckOutcome;
-use tongguan_certificate::{Comparison, Condition, MatchResult, Report, SeenOnCar, Side, Verdict};
+use tongguan_certificate::{Condition, Report, SeenOnCar, Side, Verdict};
 use tongguan_meters::count_answer;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
@@ -13,8 +18,6 @@ use tongguan_vocabulary::FieldFault;
 use super::alerts::{VerificationOutcome, encode_alerts};
 use super::background::{encode_background, encode_conditions, encode_headline};
 use super::next_step;
-use crate::cases::domain::evidence::CarFinding;
-use crate::certificates::service::abroad::CertificateAlert;
 use crate::certificates::service::requests::{ArrivalRequest, ManifestRequest};
 use crate::certificates::service::verified::{
     ExportRecord, ManifestCheck, PresentedCertificate, TestRefusal, Verification,
@@ -144,44 +147,6 @@ pub(crate) fn decode_manifest(
     })
 }
 
-fn encode_verdict(verdict: Verdict) -> pb::Verdict {
-    match verdict {
-        Verdict::Valid => pb::Verdict::Valid,
-        Verdict::Revoked => pb::Verdict::Revoked,
-        Verdict::Expired => pb::Verdict::Expired,
-        Verdict::Used => pb::Verdict::Used,
-        Verdict::Reserved => pb::Verdict::Reserved,
-        Verdict::Superseded => pb::Verdict::Superseded,
-        Verdict::UnknownIssuer => pb::Verdict::UnknownIssuer,
-        Verdict::NotLogged => pb::Verdict::NotLogged,
-        Verdict::Malformed => pb::Verdict::Malformed,
-        Verdict::StaleStatus => pb::Verdict::StaleStatus,
-        Verdict::CouldNotCheck => pb::Verdict::CouldNotCheck,
-        Verdict::OtherCar => pb::Verdict::OtherCar,
-        Verdict::Exported => pb::Verdict::Exported,
-        Verdict::NotExported => pb::Verdict::NotExported,
-    }
-}
-
-pub(super) fn encode_comparisons(compared: &[Comparison]) -> Vec<pb::Comparison> {
-    use pb::comparison::Result as ComparisonResult;
-    let encode_result = |result| match result {
-        MatchResult::Agrees => ComparisonResult::Agrees,
-        MatchResult::Differs => ComparisonResult::Differs,
-        MatchResult::PersonCompares => ComparisonResult::PersonCompares,
-    };
-    compared
-        .iter()
-        .map(|comparison| pb::Comparison {
-            field: comparison.field.to_owned(),
-            agrees: comparison.result == MatchResult::Agrees,
-            certificate: comparison.certificate.clone(),
-            seen: comparison.seen.clone(),
-            result: encode_result(comparison.result).into(),
-        })
-        .collect()
-}
-
 impl From<ExportRecord> for pb::Export {
     fn from(exported: ExportRecord) -> Self {
         let taken_back_at = exported
@@ -256,8 +221,8 @@ fn summarise_verification(verified: &Verification) -> VerificationOutcome {
 
 pub(crate) fn encode_verification(
     verified: Verification,
-    car_findings: Vec<CarFinding>,
     conditions: Vec<Condition>,
+    token_warning: Option<pb::LicenceBatchWarning>,
     issuer_contact: &str,
 ) -> pb::Verification {
     let outcome = summarise_verification(&verified);
@@ -271,22 +236,19 @@ pub(crate) fn encode_verification(
     let report = verified.report;
     let online = report.freshness.asked_online;
     let compared = encode_comparisons(&report.comparisons);
-    let side = match verified.side {
-        Side::Export => pb::Side::Export,
-        Side::Import => pb::Side::Import,
-    };
 
     let mut warnings = encode_caveats(&verified.caveats);
     warnings.extend(warn_of_mistyped_vin(&report.comparisons));
+    warnings.extend(token_warning);
 
-    next_step::add_next_step(pb::Verification {
+    let mut response = pb::Verification {
         genuine: report.record.is_some()
             && !matches!(
                 report.verdict,
                 Verdict::UnknownIssuer | Verdict::NotLogged | Verdict::Malformed
             ),
         car: report.record.as_ref().map(next_step::encode_car),
-        car_identity: next_step::identify_car(&report.comparisons).into(),
+        car_identity: identify_car(&compared).into(),
         exporter_name,
         issuer_contact: issuer_contact.trim().to_owned(),
         own_arrival: verified.is_own_arrival,
@@ -295,7 +257,7 @@ pub(crate) fn encode_verification(
         alerts: encode_alerts(&verified.alerts),
         verdict: outcome.verdict.into(),
         findings: outcome.findings,
-        car_findings: encode_findings(car_findings),
+        car_findings: encode_findings(verified.findings),
         headline: background.headline,
         sources: background.sources,
         conditions: encode_conditions(conditions),
@@ -316,17 +278,42 @@ pub(crate) fn encode_verification(
         verify_time: Some(wire::timestamp(verified.at)),
         simulated: report.simulated,
         export: verified.exported.map(Into::into),
-        side: side.into(),
+        side: encode_side(verified.side).into(),
+        decision: None,
         warnings,
         differing_fields: verified.caveats.differing_fields(),
         earlier_last_day: verified
             .caveats
             .earlier_last_day
             .map(|day| wire::date(day.into())),
-    })
+    };
+
+    let mut facts = BorderFacts::from_verification(&response);
+    facts.remarks.extend(verified.remarks);
+    if let Some(record) = &report.record {
+        facts.add_outcome(record.decision.outcome);
+    }
+    let (decision, next_call) = decide_at_border(&facts);
+
+    response.advice = next_step::write_advice(&decision, next_call, &response.warnings);
+    next_call
+        .map_or("", NextCall::name)
+        .clone_into(&mut response.next_call);
+    response.decision = Some(encode_decision(&decision));
+    response
 }
 
-pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerification {
+fn encode_side(side: Side) -> pb::Side {
+    match side {
+        Side::Export => pb::Side::Export,
+        Side::Import => pb::Side::Import,
+    }
+}
+
+pub(crate) fn encode_manifest(
+    manifest: ManifestCheck,
+    token_warning: Option<pb::LicenceBatchWarning>,
+) -> pb::ManifestVerification {
     let mut counts: BTreeMap<i32, u32> = BTreeMap::new();
     let lines: Vec<pb::ManifestLine> = manifest
         .lines
@@ -351,24 +338,12 @@ pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerificati
                     .as_ref()
                     .map(|background| encode_headline(background.headline.clone())),
                 export: line.exported.clone().map(Into::into),
+                decision: None,
             }
         })
         .collect();
 
-    // A ship may carry cars for other ports, but no car with any other alert.
-    let has_alert = manifest
-        .lines
-        .iter()
-        .flat_map(|line| &line.alerts)
-        .any(|alert| *alert != CertificateAlert::OtherDestination);
-
-    let has_refused_test = manifest
-        .lines
-        .iter()
-        .any(|line| line.test_refusal.is_some());
-
-    pb::ManifestVerification {
-        all_valid: manifest.all_valid && !has_alert && !has_refused_test,
+    let mut response = pb::ManifestVerification {
         simulated: lines.iter().any(|line| line.simulated),
         counts: counts
             .into_iter()
@@ -378,7 +353,26 @@ pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerificati
         vins_without_certificate: manifest.without_certificate,
         vins_not_on_manifest: manifest.unlisted,
         vins_twice: manifest.duplicates,
-        warnings: Vec::new(),
+        warnings: Vec::from_iter(token_warning),
         verify_time: Some(wire::timestamp(manifest.at)),
+        ..pb::ManifestVerification::default()
+    };
+
+    let side = manifest.side.map_or(pb::Side::Unspecified, encode_side);
+    let mut all_facts = list_facts_of_lines(&response, side, manifest.has_vins);
+    for (facts, line) in all_facts.iter_mut().zip(manifest.lines) {
+        facts.add_findings(&encode_findings(line.findings));
+        facts.remarks.extend(line.remarks);
+        if let Some(record) = &line.report.record {
+            facts.add_outcome(record.decision.outcome);
+        }
     }
+    let ship = ShipDecision::decide(&response, &all_facts);
+
+    for (line, decision) in response.lines.iter_mut().zip(&ship.lines) {
+        line.decision = Some(encode_decision_without_texts(decision));
+    }
+    response.all_valid = ship.is_all_valid();
+    response.decision = Some(encode_decision(&ship.whole));
+    response
 }

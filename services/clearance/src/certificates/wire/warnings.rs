@@ -1,6 +1,7 @@
 //! Puts the caveats of a certificate into words, for every response that shows it.
 
 use tongguan_api::clearance::v1 as pb;
+use tongguan_border::Reason;
 use tongguan_certificate::Comparison;
 use tongguan_language::{Language, text};
 
@@ -25,12 +26,18 @@ pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> 
     let mut warnings = Vec::new();
 
     if caveats.is_banned_after_use {
-        warnings.push(encode_warning("BANNED_AFTER_USE", |language| {
+        warnings.push(encode_warning(Reason::BannedAfterUse.code(), |language| {
             text!(language, "licence-banned-after-use")
         }));
     }
+    if caveats.is_reserved_for_other_declaration {
+        let reason = Reason::ReservedForOtherDeclaration;
+        warnings.push(encode_warning(reason.code(), |language| {
+            reason.text(language)
+        }));
+    }
     if caveats.is_stopped() {
-        warnings.push(encode_warning("OPEN_DIFFERENCE", |language| {
+        warnings.push(encode_warning(Reason::OpenDifference.code(), |language| {
             let names: Vec<String> = caveats
                 .differing_fields()
                 .iter()
@@ -40,24 +47,24 @@ pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> 
             text!(language, "licence-open-difference", fields = fields)
         }));
     } else if caveats.difference.is_some() {
-        warnings.push(encode_warning("OTHER_COLOUR_SEEN", |language| {
+        warnings.push(encode_warning(Reason::OtherColourSeen.code(), |language| {
             text!(language, "licence-other-colour-seen")
         }));
     }
 
     match caveats.earlier_last_day.map(|day| day.to_string()) {
         Some(day) if caveats.misses_last_day => warnings
-            .push(encode_warning("MISSES_LAST_DAY", |language| {
+            .push(encode_warning(Reason::MissesLastDay.code(), |language| {
                 text!(language, "licence-misses-last-day", day = &day)
             })),
-        Some(day) => warnings.push(encode_warning("LAST_DAY_MOVED", |language| {
+        Some(day) => warnings.push(encode_warning(Reason::LastDayMoved.code(), |language| {
             text!(language, "licence-last-day-moved", day = &day)
         })),
         None => {}
     }
 
     if !caveats.licence_used_for.is_empty() {
-        warnings.push(encode_warning("LICENCE_USED", |language| {
+        warnings.push(encode_warning(Reason::LicenceUsed.code(), |language| {
             // Anybody may read this, so it names no declaration of another shipment.
             text!(language, "licence-used-by-other-car")
         }));
@@ -65,11 +72,9 @@ pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> 
     warnings
 }
 
-pub(super) const VIN_MISTYPED: &str = "VIN_MISTYPED";
-
 pub(super) fn warn_of_mistyped_vin(comparisons: &[Comparison]) -> Option<pb::LicenceBatchWarning> {
     comparisons.iter().any(is_mistyped_vin).then(|| {
-        encode_warning(VIN_MISTYPED, |language| {
+        encode_warning(Reason::VinMistyped.code(), |language| {
             text!(language, "licence-vin-mistyped")
         })
     })
@@ -77,7 +82,7 @@ pub(super) fn warn_of_mistyped_vin(comparisons: &[Comparison]) -> Option<pb::Lic
 
 /// The warning for a caller who sent a token that was not accepted.
 pub(crate) fn warn_of_refused_token() -> pb::LicenceBatchWarning {
-    encode_warning("TOKEN_NOT_ACCEPTED", |language| {
+    encode_warning(Reason::TokenNotAccepted.code(), |language| {
         text!(language, "licence-token-not-accepted")
     })
 }

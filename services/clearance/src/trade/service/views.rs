@@ -273,9 +273,12 @@ impl Trade {
             .case_store
             .find_succeeded_cases(tenant, &expired)
             .await?;
+        let unreserved = certified
+            .iter()
+            .filter(|case| case.state == State::Certified);
         let mut used_licences = self
             .certificates
-            .find_used_licences(tenant, &Vec::from_iter(&certified))
+            .find_used_licences(tenant, &Vec::from_iter(unreserved))
             .await?;
 
         let (vehicles, inspections) = futures::join!(

@@ -1,10 +1,10 @@
 //! The exporter creates and withdraws the links that show cars to their buyers.
 
 use askama::Template;
-use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1::{
     BuyerLink, Car, CreateBuyerLinkRequest, ListBuyerLinksRequest, WithdrawBuyerLinkRequest,
 };
+use tongguan_border::headline::read_headline;
 use tongguan_language::Language;
 use tongguan_language::headline::HeadlineKind;
 

@@ -3,12 +3,12 @@
 use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
-use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1::certificate::State;
 use tongguan_api::clearance::v1::sources::Recorder;
 use tongguan_api::clearance::v1::{
     BuyerInspection, BuyerView, ReadBuyerViewRequest, Sources, Stage,
 };
+use tongguan_border::headline::read_headline;
 use tongguan_cars::evidence::has_confirmed_damage;
 use tongguan_language::Language;
 use tongguan_language::headline::Headline;

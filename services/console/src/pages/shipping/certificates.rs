@@ -2,11 +2,11 @@
 
 use askama::Template;
 use serde::Deserialize;
-use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1::certificate::{self, State};
 use tongguan_api::clearance::v1::{
     Case, CaseState, Certificate, CertificateCheck, CheckCertificateRequest, ListCarsRequest,
 };
+use tongguan_border::headline::read_headline;
 use tongguan_language::Language;
 use tongguan_language::headline::{Headline, HeadlineKind};
 

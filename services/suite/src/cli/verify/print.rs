@@ -1,11 +1,11 @@
 //! Prints the result for an officer: the verdict and the headline, then the questions of the verification page.
 
 use tongguan_api::clearance::v1::Condition;
+use tongguan_border::{Decision, Severity};
 use tongguan_certificate::sources::Recorder;
 use tongguan_certificate::{MatchResult, Outcome, Reason, Report, Verdict};
 use tongguan_language::Language;
 use tongguan_language::findings::describe_finding;
-use tongguan_language::headline::HeadlineKind;
 use tongguan_language::user_text::quote;
 use unicode_width::UnicodeWidthStr;
 
@@ -114,10 +114,6 @@ pub(super) fn print_verification(
                 ]
                 .concat(),
             ),
-            (
-                message!("certificate-question-action"),
-                vec![advise(verification, language).to_owned()],
-            ),
         ];
         for (question, answers) in sections
             .into_iter()
@@ -137,6 +133,13 @@ pub(super) fn print_verification(
         lines.extend(describe_checks(report, language));
     }
 
+    // The last lines are those that stay on the screen.
+    lines.extend([
+        String::new(),
+        text!(language, "certificate-question-action").to_owned(),
+    ]);
+    lines.extend(describe_action(&verification.decision, language).map(|line| format!("  {line}")));
+
     for line in lines {
         output::print_line(&line);
     }
@@ -155,19 +158,21 @@ fn describe_verdict(verification: &Verification, language: Language) -> Vec<Stri
     }));
     lines.extend(
         verification.warnings.iter().map(|warning| {
-            tongguan_answer::headline::translate_warning(warning, language).to_owned()
+            tongguan_border::headline::translate_warning(warning, language).to_owned()
         }),
     );
 
     // Whoever may let the car pass reads first who stands behind it. Anybody else reads first what is wrong.
-    let is_yes_with_warning = report.verdict == Verdict::Valid && !verification.warnings.is_empty();
+    let may_pass = verification.decision.severity() <= Severity::Doubt;
+    let is_yes_with_warning =
+        report.verdict.allows_passage() && !(may_pass && verification.warnings.is_empty());
     let explanation = explain_verdict(report, language).filter(|_| !is_yes_with_warning);
     let explanation = Vec::from_iter(explanation.map(str::to_owned));
     let mut paragraphs = [
         describe_headline(verification, language),
         [explanation, tabulate_comparisons(report, language)].concat(),
     ];
-    if !report.verdict.allows_passage() {
+    if !may_pass {
         paragraphs.reverse();
     }
     [lines, paragraphs.concat()].concat()
@@ -249,23 +254,14 @@ fn describe_signed_sources(verification: &Verification, language: Language) -> V
     signed.into_iter().chain(sources).collect()
 }
 
-fn advise(verification: &Verification, language: Language) -> &'static str {
-    let kind = verification.to_headline().map(|headline| headline.kind);
-    let is_unsettled = !verification.warnings.is_empty()
-        || !verification.car_findings.is_empty()
-        || verification.photograph_matches == Some(false)
-        || !kind.is_some_and(HeadlineKind::allows_release);
+/// The signal with its instruction, and then each reason that keeps the car from a plain release.
+fn describe_action(decision: &Decision, language: Language) -> impl Iterator<Item = String> {
+    let signal = decision.signal().label(language);
+    let instruction = decision.severity().instruction(language);
+    let objections = decision.list_objections(language).into_iter();
 
-    if !verification.report.verdict.allows_passage()
-        || kind == Some(HeadlineKind::Test)
-        || verification.refused.is_some()
-    {
-        text!(language, "cli-verify-action-stop")
-    } else if is_unsettled {
-        text!(language, "cli-verify-action-settle")
-    } else {
-        text!(language, "cli-verify-action-compare")
-    }
+    std::iter::once(format!("{signal}: {instruction}"))
+        .chain(objections.map(|text| format!("- {text}")))
 }
 
 /// Each check, and the data on which the checks relied.

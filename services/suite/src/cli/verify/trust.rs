@@ -102,8 +102,8 @@ pub(super) struct IssuerAnswer {
     pub(super) conditions: Vec<Condition>,
     /// What stands against the certificate beyond its verdict.
     pub(super) warnings: Vec<clearance::LicenceBatchWarning>,
-    /// True if the car must not pass on the verdict alone.
-    pub(super) needs_officer: bool,
+    /// The whole response, from which the decision takes the issuer's reasons.
+    pub(super) response: Option<Box<clearance::Verification>>,
     /// Who stands behind the facts; `None` if the issuer did not say.
     pub(super) sources: Option<Sources>,
     /// The issuer's objections; the first one led to the verdict.
@@ -228,12 +228,7 @@ impl IssuerClient {
 
         let verdict = response.verdict().as_str_name();
         IssuerAnswer {
-            needs_officer: response.alerts().any(|alert| {
-                matches!(
-                    alert,
-                    clearance::BorderAlert::OpenDifference | clearance::BorderAlert::MissesLastDay
-                )
-            }),
+            response: Some(Box::new(response.clone())),
             warnings: response.warnings,
             verdict: Some(verdict.trim_start_matches("VERDICT_").to_owned()),
             live,

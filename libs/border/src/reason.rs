@@ -1,0 +1,124 @@
+//! The reasons of a decision, each with its severity and its sentence.
+
+use tongguan_language::{Language, Message, message};
+
+/// How much a reason weighs. The worst one of a decision counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    /// The car is released all the same.
+    Note,
+    /// A person should look before the car passes. A program may go on.
+    Doubt,
+    /// The car must wait, although nothing may be wrong with it.
+    Unsettled,
+    /// The car must not pass.
+    Stop,
+}
+
+macro_rules! reasons {
+    ($($name:ident $code:literal $severity:ident $message:literal;)*) => {
+        /// One reason of a decision. They are ordered with the gravest first.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        #[expect(missing_docs, reason = "the sentence in border.ftl explains each reason")]
+        pub enum Reason { $($name,)* }
+
+        impl Reason {
+            /// All reasons, the gravest first.
+            pub const ALL: &'static [Self] = &[$(Self::$name,)*];
+
+            /// Its code in the API.
+            pub const fn code(self) -> &'static str {
+                match self { $(Self::$name => $code,)* }
+            }
+
+            /// How much it weighs.
+            pub const fn severity(self) -> Severity {
+                match self { $(Self::$name => Severity::$severity,)* }
+            }
+
+            const fn message(self) -> Message {
+                match self { $(Self::$name => message!($message),)* }
+            }
+        }
+    };
+}
+
+reasons! {
+    NotGenuine "NOT_GENUINE" Stop "border-reason-not-genuine";
+    UnknownAnswer "UNKNOWN_ANSWER" Stop "border-reason-unknown-answer";
+    ReportedStolen "REPORTED_STOLEN" Stop "border-reason-reported-stolen";
+    Revoked "REVOKED" Stop "border-reason-revoked";
+    BannedAfterUse "BANNED_AFTER_USE" Stop "border-reason-banned-after-use";
+    VinMistyped "VIN_MISTYPED" Stop "border-reason-vin-mistyped";
+    OtherCar "OTHER_CAR" Stop "border-reason-other-car";
+    OtherPhotograph "OTHER_PHOTOGRAPH" Stop "border-reason-other-photograph";
+    TestRefused "TEST_REFUSED" Stop "border-reason-test-refused";
+    Superseded "SUPERSEDED" Stop "border-reason-superseded";
+    Expired "EXPIRED" Stop "border-reason-expired";
+    Used "USED" Stop "border-reason-used";
+    Arrived "ARRIVED" Stop "border-reason-arrived";
+    ArrivalTakenBack "ARRIVAL_TAKEN_BACK" Stop "border-reason-arrival-taken-back";
+    NotExported "NOT_EXPORTED" Stop "border-reason-not-exported";
+    Reserved "RESERVED" Stop "border-reason-reserved";
+    ReservedForOtherDeclaration "RESERVED_FOR_OTHER_DECLARATION" Stop "border-reason-reserved-for-other-declaration";
+    VinWithoutCertificate "VIN_WITHOUT_CERTIFICATE" Stop "border-reason-vin-without-certificate";
+    VinNotOnManifest "VIN_NOT_ON_MANIFEST" Stop "border-reason-vin-not-on-manifest";
+    VinTwice "VIN_TWICE" Stop "border-reason-vin-twice";
+
+    NotChecked "NOT_CHECKED" Unsettled "border-reason-not-checked";
+    TheftNotChecked "THEFT_NOT_CHECKED" Unsettled "border-reason-theft-not-checked";
+    TestNotChecked "TEST_NOT_CHECKED" Unsettled "border-reason-test-not-checked";
+    FileUnread "FILE_UNREAD" Unsettled "border-reason-file-unread";
+    OtherDestination "OTHER_DESTINATION" Unsettled "border-reason-other-destination";
+    OpenDifference "OPEN_DIFFERENCE" Unsettled "border-reason-open-difference";
+    MissesLastDay "MISSES_LAST_DAY" Unsettled "border-reason-misses-last-day";
+    LeftBehind "LEFT_BEHIND" Unsettled "border-reason-left-behind";
+
+    TestCertificate "TEST_CERTIFICATE" Doubt "border-reason-test-certificate";
+    NoAuthorityKnown "NO_AUTHORITY_KNOWN" Doubt "border-reason-no-authority-known";
+    ExportersStatement "EXPORTERS_STATEMENT" Doubt "border-reason-exporters-statement";
+    PartlyRecorded "PARTLY_RECORDED" Doubt "border-reason-partly-recorded";
+    CarNotCompared "CAR_NOT_COMPARED" Doubt "border-reason-car-not-compared";
+    VinNotListed "VIN_NOT_LISTED" Doubt "border-reason-vin-not-listed";
+    Findings "FINDINGS" Doubt "border-reason-findings";
+    RecordsUnread "RECORDS_UNREAD" Doubt "border-reason-records-unread";
+    IssuerSilent "ISSUER_SILENT" Doubt "border-reason-issuer-silent";
+    OtherColourSeen "OTHER_COLOUR_SEEN" Doubt "border-reason-other-colour-seen";
+    LastDayMoved "LAST_DAY_MOVED" Doubt "border-reason-last-day-moved";
+    LicenceUsed "LICENCE_USED" Doubt "border-reason-licence-used";
+    TokenNotAccepted "TOKEN_NOT_ACCEPTED" Doubt "border-reason-token-not-accepted";
+    OtherWarning "OTHER_WARNING" Doubt "border-reason-other-warning";
+
+    FindingsNotSeen "FINDINGS_NOT_SEEN" Note "border-reason-findings-not-seen";
+    Overridden "OVERRIDDEN" Note "border-reason-overridden";
+    Waivers "WAIVERS" Note "border-reason-waivers";
+    DifferenceAccepted "DIFFERENCE_ACCEPTED" Note "border-reason-difference-accepted";
+    Conditions "CONDITIONS" Note "border-reason-conditions";
+}
+
+impl Reason {
+    /// `None` for a code of a later version.
+    pub fn from_code(code: &str) -> Option<Self> {
+        Self::ALL
+            .iter()
+            .copied()
+            .find(|reason| reason.code() == code)
+    }
+
+    /// What is the matter, and what the officer does about it.
+    pub fn text(self, language: Language) -> &'static str {
+        self.message().text(language)
+    }
+
+    /// True if it is about a whole manifest, and about none of its lines.
+    pub fn is_about_ship(self) -> bool {
+        matches!(
+            self,
+            Self::VinWithoutCertificate
+                | Self::VinNotOnManifest
+                | Self::VinTwice
+                | Self::FileUnread
+                | Self::TokenNotAccepted
+        )
+    }
+}

@@ -1,0 +1,126 @@
+//! Reads all that the decision at a border needs about certified cars.
+
+use tongguan_border::Reason;
+use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::evidence::FindingKind;
+
+use super::Certificates;
+use super::standing::CertifiedCar;
+use crate::cases::domain::Case;
+use crate::cases::domain::evidence::CarFinding;
+use crate::cases::domain::findings::disclose_findings;
+use crate::cases::service::judge::car_history::HistoryUse;
+use crate::certificates::store::IssuedCertificate;
+use crate::error::Error;
+
+impl CertifiedCar {
+    /// The reasons that no released field of a response shows.
+    pub(crate) fn list_remarks(&self) -> Vec<Reason> {
+        let comparison = &self.issued.car;
+        let is_accepted =
+            !comparison.has_no_difference() && self.list_caveats().difference.is_none();
+
+        [
+            (self.outage.is_some(), Reason::RecordsUnread),
+            (is_accepted, Reason::DifferenceAccepted),
+        ]
+        .into_iter()
+        .filter_map(|(holds, reason)| holds.then_some(reason))
+        .collect()
+    }
+
+    /// `None` if the registry did not answer.
+    pub(super) fn is_reported_stolen(&self) -> Option<bool> {
+        let evidence = self.evidence.as_ref()?;
+        let mut alerts = evidence
+            .gathered
+            .vehicle
+            .iter()
+            .flat_map(|vehicle| vehicle.alerts());
+        (!evidence.unreachable.contains(&"registry"))
+            .then(|| alerts.any(|alert| alert.kind == FindingKind::Stolen))
+    }
+}
+
+impl Certificates {
+    /// Reads the cases of one tenant's certificates, and their evidence as far as the services
+    /// answer. Returns one car per certificate, in order.
+    pub(super) async fn read_cars_with_evidence(
+        &self,
+        tenant: &Tenant,
+        certificates: &[IssuedCertificate],
+    ) -> Result<Vec<CertifiedCar>, Error> {
+        let ids: Vec<_> = certificates.iter().map(|issued| issued.case).collect();
+        let cases = self.case_store.find_cases(tenant, &ids).await?;
+        let mut cases: Vec<Option<Case>> = cases.into_iter().map(Some).collect();
+
+        let mut cars: Vec<CertifiedCar> = Vec::with_capacity(certificates.len());
+        for issued in certificates {
+            // A manifest can name a case twice.
+            let id = issued.case;
+            let case = cases
+                .iter_mut()
+                .find_map(|case| case.take_if(|case| case.id == id))
+                .or_else(|| {
+                    cars.iter()
+                        .find(|car| car.case.id == id)
+                        .map(|car| car.case.clone())
+                })
+                .ok_or(Error::CaseNotFound { id })?;
+            cars.push(CertifiedCar::new(case, issued.clone(), None));
+        }
+
+        let vins: Vec<_> = cars.iter().map(|car| car.case.vin).collect();
+        let evidence = self.judge.read_available_evidence(tenant, &vins).await;
+        for (car, evidence) in cars.iter_mut().zip(evidence) {
+            car.evidence = Some(evidence);
+        }
+        Ok(cars)
+    }
+
+    /// Adds the findings of one tenant's cars. They come from the evidence by which each car was
+    /// judged, so that no finding contradicts the verdict. If they cannot be read, they say so.
+    pub(super) async fn add_findings(&self, tenant: &Tenant, cars: &mut [CertifiedCar]) {
+        for car in cars.iter_mut() {
+            car.findings = vec![CarFinding::not_checked()];
+        }
+        if let Err(error) = Box::pin(self.read_findings_into(tenant, cars)).await {
+            tracing::warn!(%error, "the findings about certified cars could not be read");
+        }
+    }
+
+    async fn read_findings_into(
+        &self,
+        tenant: &Tenant,
+        cars: &mut [CertifiedCar],
+    ) -> Result<(), Error> {
+        let cases: Vec<&Case> = cars.iter().map(|car| &car.case).collect();
+        let records = self
+            .judge
+            .read_car_records(tenant, &cases, HistoryUse::Disclosure)
+            .await?;
+
+        for car in cars {
+            let Some(evidence) = &car.evidence else {
+                continue;
+            };
+            let mut unreachable = evidence.unreachable.clone();
+            let history = self
+                .judge
+                .read_history(
+                    &records,
+                    &mut car.case,
+                    &evidence.gathered,
+                    &mut unreachable,
+                )
+                .await?;
+            car.findings = disclose_findings(
+                &car.case,
+                &evidence.gathered,
+                &history,
+                unreachable.is_empty(),
+            );
+        }
+        Ok(())
+    }
+}
