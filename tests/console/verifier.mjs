@@ -29,7 +29,13 @@ for (const [field, stated, seen, expected] of json("vectors/comparisons.json").c
   expect(`${field} ${stated} / ${seen}`, compare[field](stated, seen), expected);
 }
 
-const COMPARISONS = { same: [{ field: "vin", result: "AGREES" }], other: [{ field: "vin", result: "DIFFERS" }], unconfirmed: [] };
+const compareVin = (seen, result) => [{ field: "vin", seen, result }];
+const COMPARISONS = {
+  same: compareVin("LSVTGD014N0000001", "AGREES"),
+  other: compareVin("LSVTGD014N0000002", "DIFFERS"),
+  mistyped: compareVin("LSVTGD014N000001", "DIFFERS"),
+  unconfirmed: [],
+};
 for (const row of json("../border/offline.json")) {
   const record = row.signed === "no" ? null : { simulated: row.signed === "flagged" };
   const { severity, reasons } = decide({ verdict: row.verdict, record, comparisons: COMPARISONS[row.car] }, row.side, row.issuer === "silent");

@@ -2,7 +2,7 @@
 
 use tongguan_api::clearance::v1::{self as pb, BorderAlert, CarIdentity, Side, Verdict};
 use tongguan_api::common::v1::CarFinding;
-use tongguan_certificate::{Outcome, Report};
+use tongguan_certificate::{Comparison, Outcome, Report};
 use tongguan_language::headline::HeadlineKind;
 use tongguan_vocabulary::evidence::FindingKind;
 
@@ -40,6 +40,17 @@ impl CarMatch {
             CarIdentity::Unconfirmed | CarIdentity::Unspecified => Self::Unconfirmed,
         }
     }
+}
+
+/// True for a VIN that cannot stand on any car. It shows a slip of the officer, and no other car.
+pub fn is_mistyped_vin(comparison: &Comparison) -> bool {
+    const VIN_LENGTH: usize = 17;
+
+    let characters = comparison
+        .seen
+        .chars()
+        .filter(|character| character.is_alphanumeric());
+    comparison.field == "vin" && characters.count() != VIN_LENGTH
 }
 
 /// Whether the issuer's own records went into the facts.
@@ -227,6 +238,10 @@ impl BorderFacts {
                 .map_or(Progress::NotCleared, |facts| facts.progress),
             remarks: of_issuer.map(|facts| facts.remarks).unwrap_or_default(),
         };
+
+        if report.comparisons.iter().any(is_mistyped_vin) {
+            facts.remarks.push(Reason::VinMistyped);
+        }
 
         // Only the issuer's decision has these.
         let stated = answer.and_then(|answer| answer.decision.as_ref());

@@ -16,6 +16,6 @@ pub mod wire;
 
 pub use decide::{NextCall, decide_at_border};
 pub use decision::{Decision, Signal, StatedReason};
-pub use facts::{BorderFacts, CarMatch, IssuerReach, Occasion, Progress};
+pub use facts::{BorderFacts, CarMatch, IssuerReach, Occasion, Progress, is_mistyped_vin};
 pub use reason::{Reason, Severity};
 pub use ship::{ShipDecision, list_facts_of_lines};

@@ -109,16 +109,4 @@ impl Reason {
     pub fn text(self, language: Language) -> &'static str {
         self.message().text(language)
     }
-
-    /// True if it is about a whole manifest, and about none of its lines.
-    pub fn is_about_ship(self) -> bool {
-        matches!(
-            self,
-            Self::VinWithoutCertificate
-                | Self::VinNotOnManifest
-                | Self::VinTwice
-                | Self::FileUnread
-                | Self::TokenNotAccepted
-        )
-    }
 }

@@ -449,7 +449,7 @@ fn device_without_the_issuer_decides_as_the_table_says() {
                 .then(|| HeadlineKind::without_issuer(text("signed") == "flagged")),
             car: match text("car") {
                 "same" => CarMatch::Same,
-                "other" => CarMatch::Other,
+                "other" | "mistyped" => CarMatch::Other,
                 _ => CarMatch::Unconfirmed,
             },
             issuer: if text("issuer") == "silent" {
@@ -458,7 +458,7 @@ fn device_without_the_issuer_decides_as_the_table_says() {
                 IssuerReach::NotAsked
             },
             progress: Progress::NotCleared,
-            remarks: Vec::new(),
+            remarks: Vec::from_iter((text("car") == "mistyped").then_some(Reason::VinMistyped)),
         };
 
         let summary = summarize(&decide_at_border(&facts).0, None);

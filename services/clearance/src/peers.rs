@@ -6,6 +6,7 @@ mod mandates;
 mod requests;
 mod responses;
 mod rule_texts;
+mod silent;
 mod trade;
 mod watch;
 
@@ -24,6 +25,8 @@ use tongguan_rpc::{Channel, PeerError, wire};
 use tongguan_vocabulary::{CN_EXPORT, Tenant, Vin};
 use tonic::{Code, Request, Status};
 
+pub(crate) use silent::SilentPeers;
+use silent::call_unless_silent;
 pub(crate) use trade::ChargeEstimate;
 pub(crate) use watch::{ActiveRulePack, PeerEvent};
 
@@ -111,10 +114,8 @@ impl PeerClients {
 
         let mut client = VehicleRegistryClient::new(self.peers.registry.clone())
             .max_decoding_message_size(MAX_RESPONSE_BYTES);
-        let response = client
-            .batch_get_vehicles(self.build_request(tenant, request, self.timeout))
-            .await
-            .map_err(map_peer_error(peer))?;
+        let call = client.batch_get_vehicles(self.build_request(tenant, request, self.timeout));
+        let response = call_unless_silent(peer, call).await?;
 
         let results = response.into_inner().results.into_iter().map(|result| {
             match (result.vehicle, result.problem) {
@@ -157,10 +158,8 @@ impl PeerClients {
 
         let mut client = InspectionIntakeClient::new(self.peers.inspection.clone())
             .max_decoding_message_size(MAX_RESPONSE_BYTES);
-        let response = client
-            .batch_find_inspections(self.build_request(tenant, request, self.timeout))
-            .await
-            .map_err(map_peer_error(peer))?;
+        let call = client.batch_find_inspections(self.build_request(tenant, request, self.timeout));
+        let response = call_unless_silent(peer, call).await?;
 
         let results =
             response

@@ -27,7 +27,7 @@ const identifyCar = ({ comparisons }) => {
 
 /** The severities, the gravest first, each with its style class and the reasons that a device can find, in their order. */
 const SEVERITIES = [
-  { severity: "stop", signal: "no", codes: "NOT_GENUINE UNKNOWN_ANSWER REVOKED OTHER_CAR SUPERSEDED EXPIRED USED ARRIVED NOT_EXPORTED RESERVED".split(" ") },
+  { severity: "stop", signal: "no", codes: "NOT_GENUINE UNKNOWN_ANSWER REVOKED VIN_MISTYPED OTHER_CAR SUPERSEDED EXPIRED USED ARRIVED NOT_EXPORTED RESERVED".split(" ") },
   { severity: "unsettled", signal: "need", codes: ["NOT_CHECKED"] },
   { severity: "doubt", signal: "need", codes: ["NO_AUTHORITY_KNOWN", "CAR_NOT_COMPARED", "ISSUER_SILENT"] },
 ];
@@ -52,10 +52,11 @@ export const decide = (report, side, isSilent = false) => {
   const ofVerdict = findReasonOfVerdict(report.verdict, side);
   const car = identifyCar(report);
   const needsComparison = !SEVERITIES[0].codes.includes(ofVerdict ?? "") && Boolean(report.record || !ofVerdict);
+  const isMistyped = report.comparisons.some(({ field, seen }) => field === "vin" && seen.replace(/[^\p{L}\p{N}]/gu, "").length !== 17);
   const found = [
-    ofVerdict,
+    !(isMistyped && ofVerdict === "OTHER_CAR") && ofVerdict,
     report.record?.simulated && "NO_AUTHORITY_KNOWN",
-    car === "car-other" && "OTHER_CAR",
+    isMistyped ? "VIN_MISTYPED" : car === "car-other" && "OTHER_CAR",
     car === "car-unconfirmed" && needsComparison && "CAR_NOT_COMPARED",
     isSilent && !ofVerdict && "ISSUER_SILENT",
   ];

@@ -61,11 +61,18 @@ pub(crate) struct CertifiedVehicle {
 pub(crate) trait CertificateCheckExt {
     /// True if the officer may call this API method now.
     fn allows_call(&self, rpc: &str) -> bool;
+
+    /// True if the decision about the car leads to this API method.
+    fn recommends_call(&self, rpc: &str) -> bool;
 }
 
 impl CertificateCheckExt for CertificateCheck {
     fn allows_call(&self, rpc: &str) -> bool {
         self.next.iter().any(|next| next == rpc)
+    }
+
+    fn recommends_call(&self, rpc: &str) -> bool {
+        self.next_call == rpc && self.allows_call(rpc)
     }
 }
 

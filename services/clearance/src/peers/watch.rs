@@ -14,7 +14,7 @@ use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{StreamCursor, Tenant};
 use tonic::Code;
 
-use super::{PeerClients, map_peer_error};
+use super::{PeerClients, call_unless_silent, map_peer_error};
 use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
 
 /// An event from a peer, and the cursor that resumes the stream after it.
@@ -98,11 +98,8 @@ impl PeerClients {
                 skip_words: true,
                 latest: bypass_cache,
             };
-            let page = client
-                .list_markets(self.build_request(tenant, request, self.timeout))
-                .await
-                .map_err(map_peer_error("destinations"))?
-                .into_inner();
+            let call = client.list_markets(self.build_request(tenant, request, self.timeout));
+            let page = call_unless_silent("destinations", call).await?.into_inner();
 
             packs.extend(page.markets.into_iter().map(|market| ActiveRulePack {
                 has_scheduled_version: market.scheduled.is_some(),

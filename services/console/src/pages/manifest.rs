@@ -9,7 +9,7 @@ use tongguan_api::clearance::v1::{
     ManifestLine, ManifestVerification, Side, VerifyManifestRequest,
 };
 use tongguan_border::headline::read_headline;
-use tongguan_border::{Decision, Reason, ShipDecision, Signal, StatedReason};
+use tongguan_border::{Decision, ShipDecision, Signal, StatedReason};
 use tongguan_language::headline::{Headline, HeadlineKind};
 
 use super::{Page, PageContext};
@@ -74,13 +74,17 @@ impl Ship {
     }
 
     /// The reasons that no line has.
-    fn list_own_reasons(&self) -> Vec<Reason> {
-        let reasons = self
-            .decision
+    fn list_own_reasons(&self) -> Vec<&StatedReason> {
+        let is_of_a_line = |reason: &StatedReason| {
+            self.cars
+                .iter()
+                .any(|car| car.decision.reasons().contains(reason))
+        };
+        self.decision
             .reasons()
             .iter()
-            .filter_map(StatedReason::known);
-        reasons.filter(|reason| reason.is_about_ship()).collect()
+            .filter(|reason| !is_of_a_line(reason))
+            .collect()
     }
 
     /// The weakest certificate names the ship.

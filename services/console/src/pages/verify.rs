@@ -57,10 +57,11 @@ const DEVICE_ANSWERS: [&str; 6] = [
 ];
 
 /// The reasons that `answer.js` can find.
-const DEVICE_REASONS: [Reason; 14] = [
+const DEVICE_REASONS: [Reason; 15] = [
     Reason::NotGenuine,
     Reason::UnknownAnswer,
     Reason::Revoked,
+    Reason::VinMistyped,
     Reason::OtherCar,
     Reason::Superseded,
     Reason::Expired,

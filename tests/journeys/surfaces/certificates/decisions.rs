@@ -196,6 +196,52 @@ async fn all_surfaces_weigh_what_was_recorded_after_the_use() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn bar_stops_a_car_after_its_exit_until_it_is_lifted() {
+    let border = Border::start().await;
+    let platform = &border.platform;
+    let barred = CertifiedCar::new(&border).await;
+    barred.clear().await;
+    let bar = json!({ "kind": "KIND_FALSE_DATA", "reference": "GA-1", "reason": "the papers are forged" });
+    platform
+        .post(AUTHORITY, &barred.car.vehicle_path("/bars"), bar.clone())
+        .await;
+
+    let exit = json!({ "date": today(), "port": "霍尔果斯", "declarationNumber": DECLARATION });
+    platform
+        .post(CUSTOMS, &barred.car.case_path(":recordExit"), exit)
+        .await;
+    barred
+        .assert_decision(IMPORT, "STOP BANNED_AFTER_USE", 1)
+        .await;
+
+    platform
+        .post(AUTHORITY, &barred.car.vehicle_path("/bars:lift"), bar)
+        .await;
+    barred.assert_decision(IMPORT, "RELEASE", 0).await;
+    border.platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn page_offers_no_reservation_for_a_mistyped_vin() {
+    let border = Border::start().await;
+    let certified = CertifiedCar::new(&border).await;
+    let session = border.platform.sign_in(CUSTOMS).await;
+    let vin = certified.car.vin();
+
+    for (seen, is_offered) in [(vin, true), (&vin[1..], false)] {
+        let form = [
+            ("text", certified.qr_text.as_str()),
+            ("vin", seen),
+            ("side", EXPORT),
+        ];
+        let page = session.submit_form("/console/border", &form).await;
+
+        assert_eq!(page.contains("name=\"movement\""), is_offered, "{seen}");
+    }
+    border.platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn reservation_for_another_declaration_than_the_licences_is_released() {
     let border = Border::start().await;
     let platform = &border.platform;

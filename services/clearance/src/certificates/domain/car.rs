@@ -217,17 +217,6 @@ pub fn match_results_by_field(
     })
 }
 
-/// True for a VIN that cannot stand on any car. It shows a slip of the officer, and no other car.
-pub fn is_mistyped_vin(comparison: &Comparison) -> bool {
-    const VIN_LENGTH: usize = 17;
-
-    let characters = comparison
-        .seen
-        .chars()
-        .filter(|character| character.is_alphanumeric());
-    comparison.field == "vin" && characters.count() != VIN_LENGTH
-}
-
 /// Presentation of a certificate in the destination country.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Arrival {

@@ -7,6 +7,7 @@ use tongguan_vocabulary::evidence::FindingKind;
 use super::Certificates;
 use super::standing::CertifiedCar;
 use crate::cases::domain::Case;
+use crate::cases::domain::blocker::{BlockerKind, find_registry_blockers};
 use crate::cases::domain::evidence::CarFinding;
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::judge::car_history::HistoryUse;
@@ -17,8 +18,9 @@ impl CertifiedCar {
     /// The reasons that no released field of a response shows.
     pub(crate) fn list_remarks(&self) -> Vec<Reason> {
         let comparison = &self.issued.car;
-        let is_accepted =
-            !comparison.has_no_difference() && self.list_caveats().difference.is_none();
+        let is_accepted = !comparison.has_no_difference()
+            && self.list_caveats().difference.is_none()
+            && self.issued.border.open_difference(comparison).is_none();
 
         [
             (self.outage.is_some(), Reason::RecordsUnread),
@@ -27,6 +29,23 @@ impl CertifiedCar {
         .into_iter()
         .filter_map(|(holds, reason)| holds.then_some(reason))
         .collect()
+    }
+
+    /// True if the registry holds a ban that outlasts the export. A theft has its own alert.
+    pub(super) fn has_lasting_ban(&self) -> bool {
+        let evidence = self.evidence.as_ref();
+        let Some(vehicle) = evidence.and_then(|evidence| evidence.gathered.vehicle.as_ref()) else {
+            return false;
+        };
+
+        let is_seized_or_scrapped = vehicle
+            .alerts()
+            .iter()
+            .any(|alert| matches!(alert.kind, FindingKind::Seized | FindingKind::Scrapped));
+        let has_false_data = find_registry_blockers(Some(vehicle))
+            .iter()
+            .any(|blocker| blocker.kind == BlockerKind::FalseData && blocker.refuses_export());
+        is_seized_or_scrapped || has_false_data
     }
 
     /// `None` if the registry did not answer.

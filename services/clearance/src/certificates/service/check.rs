@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_border::Reason;
+use tongguan_border::{Reason, is_mistyped_vin};
 use tongguan_certificate::{Certificate, Comparison, Condition, Outcome, SeenOnCar};
 use uuid::Uuid;
 
@@ -14,7 +14,7 @@ use crate::cases::domain::Case;
 use crate::cases::domain::car_history::timeline::COMPARED;
 use crate::cases::domain::evidence::CarFinding;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::car::{Witness, is_mistyped_vin};
+use crate::certificates::domain::car::Witness;
 use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;

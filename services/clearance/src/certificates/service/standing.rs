@@ -63,8 +63,14 @@ impl CertifiedCar {
 
     pub(crate) fn list_caveats(&self) -> Caveats {
         let licence_used_for = self.licence_used_for.clone();
-        self.issued
-            .list_caveats(&self.case, self.current.as_ref(), licence_used_for)
+        let mut caveats =
+            self.issued
+                .list_caveats(&self.case, self.current.as_ref(), licence_used_for);
+
+        // A car that has left is no longer judged, but its exit lifts no ban.
+        let is_used = self.issued.state.used_at().is_some();
+        caveats.is_banned_after_use |= is_used && self.has_lasting_ban();
+        caveats
     }
 
     /// True until the certificate has ended, or the exit is recorded.

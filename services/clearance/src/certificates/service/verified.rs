@@ -31,7 +31,7 @@ use crate::certificates::issuer::{Issuer, current_certificate_status};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
 use crate::config::Config;
 use crate::error::Error;
-use crate::peers::PeerClients;
+use crate::peers::{PeerClients, SilentPeers};
 
 /// A certificate presented for verification.
 #[derive(Debug, Clone)]
@@ -347,9 +347,11 @@ impl Verifications {
         const CHUNK_SIZE: usize = 64;
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let chunks: Vec<Vec<String>> = texts.chunks(CHUNK_SIZE).map(<[String]>::to_vec).collect();
+        let silent_peers = SilentPeers::default();
 
         futures::stream::iter(chunks)
             .map(|chunk| {
+                let silent_peers = silent_peers.clone();
                 let service = self.clone();
                 let caller = viewer.caller.cloned();
                 let Viewer { side, country, .. } = viewer;
@@ -361,7 +363,9 @@ impl Verifications {
                     };
                     let nothing_seen = SeenOnCar::default();
                     let chunk: Vec<_> = chunk.into_iter().map(PresentedCertificate::Text).collect();
-                    let lookups = service.look_up_certificates(&chunk).await;
+                    let lookups = silent_peers
+                        .scope(service.look_up_certificates(&chunk))
+                        .await;
 
                     let mut verifications = Vec::with_capacity(CHUNK_SIZE);
                     for (presented, lookup) in chunk.iter().zip(lookups) {

@@ -1,11 +1,10 @@
 //! Puts the caveats of a certificate into words, for every response that shows it.
 
 use tongguan_api::clearance::v1 as pb;
-use tongguan_border::Reason;
+use tongguan_border::{Reason, is_mistyped_vin};
 use tongguan_certificate::Comparison;
 use tongguan_language::{Language, text};
 
-use crate::certificates::domain::car::is_mistyped_vin;
 use crate::certificates::domain::caveats::Caveats;
 
 /// A warning in all languages.
