@@ -5,11 +5,12 @@
 //! `target_session_attrs=read-write` does the same for a single connection. This module does not choose the primary. The tool
 //! that replaces a host (such as Patroni or CloudNativePG) must keep the old host from accepting writes.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use futures::future::{select_all, select_ok};
-use sqlx::{ConnectOptions, Connection as _, Executor as _, Transaction};
+use sqlx::pool::PoolConnectionMetadata;
+use sqlx::{ConnectOptions, Connection as _, Executor as _, Row as _, Transaction};
 use sqlx_postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx_postgres::{PgConnection, PgPool, Postgres};
 
@@ -25,6 +26,12 @@ const HOST_TIMEOUT: Duration = Duration::from_secs(2);
 const RELEASE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Interval between checks during that time whether the pool has switched to another host.
 const RELEASE_CHECK_INTERVAL: Duration = Duration::from_millis(250);
+/// A connection that was idle for longer is pinged before its use, because a proxy may have closed it.
+const MAX_UNCHECKED_IDLE_TIME: Duration = Duration::from_millis(100);
+/// Timeout of that ping. It leaves the caller time to open another connection.
+const IDLE_PING_TIMEOUT: Duration = Duration::from_millis(1_500);
+/// How long the pool keeps its connections after one of them has led to a standby.
+const STANDBY_RETRY_DELAY: Duration = Duration::from_secs(1);
 /// Timeout for finding out why there is no connection, because the caller has already waited for the pool.
 const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -34,16 +41,18 @@ pub(crate) async fn connect(config: &Config) -> Result<PgPool> {
 
     // After a failover or a silent host, the pool is reset: the hooks below then discard every connection opened before.
     let last_reset = LastPoolReset::default();
+    let when_new = last_reset.clone();
     let before_use = last_reset.clone();
     let after_use = last_reset.clone();
     let options = PgPoolOptions::new()
         .max_connections(config.max_connections)
         .acquire_timeout(Duration::from_secs(3))
         .test_before_acquire(false)
-        .after_connect(|connection, _| Box::pin(configure_session(connection)))
-        .before_acquire(move |_, metadata| {
-            let usable = before_use.precedes_connection(metadata.age);
-            Box::pin(async move { Ok(usable) })
+        .after_connect(move |connection, _| {
+            Box::pin(prepare_connection(connection, when_new.clone()))
+        })
+        .before_acquire(move |connection, metadata| {
+            Box::pin(check_usable(connection, metadata, before_use.clone()))
         })
         .after_release(move |connection, metadata| {
             let last_reset = after_use.clone();
@@ -69,21 +78,90 @@ pub(crate) async fn connect(config: &Config) -> Result<PgPool> {
     Ok(pool)
 }
 
-/// Time when the pool last dropped all its connections, because it switched to another host or a host no longer answered.
+/// Time when the pool last dropped all its connections, because it switched to another host, a host
+/// no longer answered, or its address led to a standby.
 #[derive(Clone, Default)]
-struct LastPoolReset(Arc<Mutex<Option<Instant>>>);
+struct LastPoolReset(Arc<Mutex<ResetTimes>>);
+
+#[derive(Default)]
+struct ResetTimes {
+    last_reset: Option<Instant>,
+    standby_found_at: Option<Instant>,
+}
 
 impl LastPoolReset {
+    fn lock(&self) -> MutexGuard<'_, ResetTimes> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// Notes a reset now, so that the pool discards all connections that are open.
     fn record(&self) {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        self.lock().last_reset = Some(Instant::now());
+    }
+
+    /// Plans a reset in a moment. The connection is not refused, because a backup may read a standby.
+    fn record_standby(&self) {
+        self.lock().standby_found_at = Some(Instant::now());
     }
 
     /// True if a connection of this age was opened after the last reset.
     fn precedes_connection(&self, connection_age: Duration) -> bool {
-        let reset = *self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        reset.is_none_or(|reset| connection_age <= reset.elapsed())
+        let mut times = self.lock();
+        if times
+            .standby_found_at
+            .take_if(|found_at| found_at.elapsed() > STANDBY_RETRY_DELAY)
+            .is_some()
+        {
+            times.last_reset = Some(Instant::now());
+        }
+        times
+            .last_reset
+            .is_none_or(|reset| connection_age <= reset.elapsed())
     }
+}
+
+/// Configures a new connection. In a managed failover, the one address can lead to a standby for
+/// some seconds, and a connection stays where it went.
+async fn prepare_connection(
+    connection: &mut PgConnection,
+    last_reset: LastPoolReset,
+) -> sqlx::Result<()> {
+    configure_session(connection).await?;
+
+    // Not prepared, so that a pooler which loses prepared statements is named by its own check.
+    match connection.fetch_one("show transaction_read_only").await {
+        Ok(row)
+            if row
+                .try_get(0)
+                .is_ok_and(|read_only: &str| read_only == "on") =>
+        {
+            last_reset.record_standby()
+        }
+        Ok(_) | Err(sqlx::Error::Database(_)) => {}
+        Err(lost) => return Err(lost),
+    }
+    Ok(())
+}
+
+/// Checks a connection that leaves the pool; with anything but `Ok(true)`, the pool takes another.
+async fn check_usable(
+    connection: &mut PgConnection,
+    metadata: PoolConnectionMetadata,
+    last_reset: LastPoolReset,
+) -> sqlx::Result<bool> {
+    if !last_reset.precedes_connection(metadata.age) {
+        return Ok(false);
+    }
+    if metadata.idle_for < MAX_UNCHECKED_IDLE_TIME {
+        return Ok(true);
+    }
+
+    let Ok(pinged) = tokio::time::timeout(IDLE_PING_TIMEOUT, connection.ping()).await else {
+        // The other idle connections lead the same way.
+        last_reset.record();
+        return Ok(false);
+    };
+    Ok(pinged.is_ok())
 }
 
 /// Applies the settings of each session. A database that only resembles PostgreSQL may not know them.
@@ -162,7 +240,7 @@ pub(crate) async fn check_pooler_keeps_prepared_statements(pool: &PgPool) -> Res
 }
 
 /// Fails if a host reports that its transactions are read-only.
-fn ensure_writable(read_only: &str) -> Result<()> {
+pub(crate) fn ensure_writable(read_only: &str) -> Result<()> {
     if read_only == "off" {
         return Ok(());
     }
