@@ -204,6 +204,18 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "a service has lost data: `tongguan doctor` says which, and what to do"
+      - alert: KnowledgeOld
+        expr: max(tongguan_knowledge_age_seconds) > 180
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "clearance does not hear of thefts, reports or rules, and will stop renewing its status lists: its log says which peer fails"
+      - alert: ClockSkewed
+        expr: max by (service) (tongguan_clock_offset_seconds) > 10
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "a replica of {{ $labels.service }} has another time than its database: synchronise the clocks"
       - alert: BackupOld
         expr: max(tongguan_backup_age_seconds) > 2 * 86400
         for: 5m

@@ -285,6 +285,25 @@ tests:
           - exp_labels: {severity: ticket, source: "CBR"}
             exp_annotations: {summary: "the exchange rates of CBR are more than 14 days old: `tongguan rates update` renews them, or says why it cannot"}
 
+  # After two hours a follower of clearance is stuck, and a replica's clock is three minutes ahead.
+  - interval: 1m
+    input_series:
+      - {series: 'tongguan_knowledge_age_seconds{service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '0x120 0+60x120'}
+      - {series: 'tongguan_clock_offset_seconds{service="clearance",service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '0x120 180x120'}
+    alert_rule_test:
+      - {alertname: KnowledgeOld, eval_time: 1h, exp_alerts: []}
+      - alertname: KnowledgeOld
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "clearance does not hear of thefts, reports or rules, and will stop renewing its status lists: its log says which peer fails"}
+      - {alertname: ClockSkewed, eval_time: 1h, exp_alerts: []}
+      - alertname: ClockSkewed
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: ticket, service: clearance}
+            exp_annotations: {summary: "a replica of clearance has another time than its database: synchronise the clocks"}
+
   # After two hours data are lost, the last backup turns two days old, and the disk fills.
   - interval: 1m
     input_series:

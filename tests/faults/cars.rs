@@ -10,7 +10,7 @@ use time::{Date, Duration};
 use tokio::task::JoinSet;
 use tongguan::Suite;
 use tongguan::dossier::Dossier;
-use tongguan::journey::{Actors, JourneyError};
+use tongguan::journey::{Actors, IssuedCertificate, JourneyError};
 use tongguan::load::fleet::Fleet;
 use tongguan_api::clearance::v1::Trip;
 use tongguan_certificate::Verdict;
@@ -106,6 +106,20 @@ impl Callers {
     pub(crate) async fn repeat_cars(&self, cars: usize) -> Vec<CarResult> {
         self.0.is_stopping.store(false, Ordering::Relaxed);
         self.run_cars(cars as u32).await
+    }
+
+    /// Takes a car to its certificate, and no further.
+    pub(crate) async fn certify_car(&self, number: u32) -> IssuedCertificate {
+        let (model, actors) = &self.0.actors[0];
+        let car = move_export_to_today(
+            self.0.fleet.generate_car(*model, number),
+            self.0.date_offset,
+        );
+        Box::pin(actors.run(&car))
+            .await
+            .unwrap()
+            .certificate
+            .unwrap()
     }
 
     async fn run_cars(&self, cars: u32) -> Vec<CarResult> {

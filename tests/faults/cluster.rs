@@ -43,8 +43,8 @@ impl PostgresCluster {
         cluster
     }
 
-    /// Starts a standby of this server; from now on every commit waits for the standby.
-    pub(crate) async fn start_standby(&self, folder: &Path, name: &str) -> Self {
+    /// Starts a standby of this server, for which no commit waits.
+    pub(crate) fn start_asynchronous_standby(&self, folder: &Path, name: &str) -> Self {
         let mut standby = Self::prepare_folder(folder, name);
         let data = standby.data.display().to_string();
         let port = self.port.to_string();
@@ -68,7 +68,19 @@ impl PostgresCluster {
             ],
         );
         standby.start_on_free_port();
+        standby
+    }
 
+    /// Starts a server with the data that this one has now, as a point-in-time recovery would later.
+    pub(crate) fn start_copy(&self, folder: &Path, name: &str) -> Self {
+        let copy = self.start_asynchronous_standby(folder, name);
+        copy.promote();
+        copy
+    }
+
+    /// Starts a standby of this server; from now on every commit waits for the standby.
+    pub(crate) async fn start_standby(&self, folder: &Path, name: &str) -> Self {
+        let standby = self.start_asynchronous_standby(folder, name);
         self.execute("alter system set synchronous_standby_names = '*'")
             .await;
         self.execute("select pg_reload_conf()").await;

@@ -145,6 +145,29 @@ impl Deployment {
         assert_eq!(self.run_for_failure(&["migrate"]), None);
     }
 
+    /// Sets a variable for the processes that start from now on.
+    pub(crate) fn set_variable(&mut self, key: &str, value: &str) {
+        self.environment.retain(|(name, _)| name != key);
+        self.environment.push((key.to_owned(), value.to_owned()));
+    }
+
+    /// Starts a further process with one other variable; `None` if it refuses to start.
+    pub(crate) fn start_replica(&self, role: Role, key: &str, value: &str) -> Option<Process> {
+        let mut environment = self.environment.clone();
+        environment.push((key.to_owned(), value.to_owned()));
+        Process::start(&self.folder, &[role.name()], &environment)
+    }
+
+    /// The running process of a part.
+    pub(crate) fn process(&self, part: usize) -> &Process {
+        self.parts[part].process.as_ref().unwrap()
+    }
+
+    /// Stops a part as an operator does.
+    pub(crate) fn stop(&mut self, part: usize) {
+        assert!(self.parts[part].process.take().unwrap().stop().success());
+    }
+
     /// Returns the number of parts.
     pub(crate) fn part_count(&self) -> usize {
         self.parts.len()
@@ -205,7 +228,7 @@ impl Deployment {
     }
 
     /// Runs the command line with this deployment's settings; returns the output if the command fails.
-    fn run_for_failure(&self, arguments: &[&str]) -> Option<String> {
+    pub(crate) fn run_for_failure(&self, arguments: &[&str]) -> Option<String> {
         let variables = self.environment.iter().map(|(key, value)| (key, value));
         let output = tongguan_command(&self.folder)
             .args(arguments)

@@ -30,6 +30,7 @@ mod lost_data;
 mod orchestrated;
 mod otel_variables;
 mod process;
+mod production;
 #[expect(dead_code, reason = "the tests of commands use the rest")]
 mod registry;
 mod rolling;

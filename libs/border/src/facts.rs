@@ -249,11 +249,17 @@ impl BorderFacts {
             .iter()
             .flat_map(|decision| &decision.reasons)
             .map(|reason| reason.code.as_str());
-        facts.remarks.extend(
-            codes.filter_map(Reason::from_code).filter(|reason| {
-                [Reason::RecordsUnread, Reason::DifferenceAccepted].contains(reason)
-            }),
-        );
+        facts
+            .remarks
+            .extend(codes.filter_map(Reason::from_code).filter(|reason| {
+                [
+                    Reason::NotChecked,
+                    Reason::RecordsUnread,
+                    Reason::DataLost,
+                    Reason::DifferenceAccepted,
+                ]
+                .contains(reason)
+            }));
         facts.remarks.extend(
             report
                 .record

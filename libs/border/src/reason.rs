@@ -82,6 +82,7 @@ reasons! {
     VinNotListed "VIN_NOT_LISTED" Doubt "border-reason-vin-not-listed";
     Findings "FINDINGS" Doubt "border-reason-findings";
     RecordsUnread "RECORDS_UNREAD" Doubt "border-reason-records-unread";
+    DataLost "DATA_LOST" Doubt "border-reason-data-lost";
     IssuerSilent "ISSUER_SILENT" Doubt "border-reason-issuer-silent";
     OtherColourSeen "OTHER_COLOUR_SEEN" Doubt "border-reason-other-colour-seen";
     LastDayMoved "LAST_DAY_MOVED" Doubt "border-reason-last-day-moved";

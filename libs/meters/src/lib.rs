@@ -161,6 +161,27 @@ pub static DATA_LOSSES: Gauge = Gauge::new(
     "Services with an unacknowledged loss of data",
     &[],
 );
+/// How far this machine's clock is from that of a role's database. Label `service`: the role.
+pub static CLOCK_OFFSET: Gauge = Gauge::new(
+    "tongguan.clock.offset",
+    "s",
+    "Distance between the clocks of a process and its database",
+    &["service"],
+);
+/// Log lines that were dropped since the start, because nobody read standard error.
+pub static DROPPED_LOG_LINES: Gauge = Gauge::new(
+    "tongguan.log.dropped",
+    "{line}",
+    "Log lines dropped because standard error was full",
+    &[],
+);
+/// For how long clearance's slowest follower of a peer is overdue. Sandboxes do not count.
+pub static KNOWLEDGE_AGE: Gauge = Gauge::new(
+    "tongguan.knowledge.age",
+    "s",
+    "Time for which clearance has not heard of thefts, reports or rules",
+    &[],
+);
 /// Age of the last good automatic backup, or of the process if there is none.
 pub static BACKUP_AGE: Gauge = Gauge::new(
     "tongguan.backup.age",
@@ -306,7 +327,7 @@ pub static DISCLOSED_FIELDS: Counter = Counter::new(
 );
 
 /// Every metric of the product.
-pub static ALL: [&Meter; 30] = [
+pub static ALL: [&Meter; 33] = [
     CALL_DURATION.meter(),
     API_CALL_DURATION.meter(),
     CLIENT_CALL_DURATION.meter(),
@@ -319,6 +340,9 @@ pub static ALL: [&Meter; 30] = [
     POOL_CONNECTIONS.meter(),
     POOL_MAX_CONNECTIONS.meter(),
     DATA_LOSSES.meter(),
+    CLOCK_OFFSET.meter(),
+    DROPPED_LOG_LINES.meter(),
+    KNOWLEDGE_AGE.meter(),
     BACKUP_AGE.meter(),
     FREE_SPACE.meter(),
     BEGIN_DURATION.meter(),

@@ -13,10 +13,12 @@ use tongguan_vocabulary::{Clock, ClockAndIds, StorageErrorKind};
 
 use crate::issuers::{IssuerError, KeySetRefresher};
 use crate::lost_data::clock::observe_clock;
+use crate::lost_data::postgres_marker;
 use crate::lost_data::{Advice, marker};
 use crate::program_version::ensure_program_is_new_enough;
 use crate::service::PeerChannels;
 use crate::{Installation, Role, Service, StartContext, providers};
+use tongguan_storage::On;
 
 /// The roles of a process, and the resources that they share.
 #[derive(Clone)]
@@ -295,6 +297,16 @@ async fn open_database(
     ensure_program_is_new_enough(role, &database).await?;
 
     let now = clock.now();
+    // Replicas share a PostgreSQL database, so none of them repairs it: the operator's command does that once.
+    if matches!(database, On::Postgres(_))
+        && marker::is_ahead_of(settings, role, &database)
+            .await
+            .map_err(to_error)?
+    {
+        postgres_marker::record_loss(settings, role, &database, now)
+            .await
+            .map_err(to_error)?;
+    }
     let is_older_copy = marker::record_loss_if_ahead(settings, role, &database, now)
         .await
         .map_err(to_error)?;

@@ -1,13 +1,14 @@
 //! Notices lost data, and tells the operator.
 //!
-//! A marker beside each SQLite file shows that the file is missing or older than it was. On both engines, the followers of a
-//! service's events notice that it went back in time. Each loss is stored in the database of the service that noticed it.
+//! A marker for each database shows that the database is missing or older than it was. The followers of a
+//! service's events notice that too. Each loss is stored in the database of the service that noticed it.
 
 mod advice;
 pub mod clock;
 pub mod keys;
 pub mod marker;
 pub(crate) mod open_files;
+pub(crate) mod postgres_marker;
 pub(crate) mod watch;
 
 use std::collections::BTreeMap;
@@ -28,7 +29,32 @@ pub(crate) async fn ensure_data_are_whole(
     roles: &[Role],
 ) -> Result<(), Advice> {
     ensure_databases_are_whole(settings, roles).await?;
+    warn_of_unexpected_sqlite(settings, roles);
     keys::ensure_none_is_missing(settings, roles).await
+}
+
+/// A replica whose database URL is empty would keep its cars to itself.
+fn warn_of_unexpected_sqlite(settings: &dyn Installation, roles: &[Role]) {
+    let has_postgres = Role::ALL.into_iter().any(|role| {
+        settings
+            .database(role)
+            .describe_postgres_address()
+            .is_some()
+    });
+    let is_split = roles.len() < Role::ALL.len();
+
+    for section in settings.list_sections() {
+        let role = section.service.role();
+        let is_new = settings.database(role).missing_sqlite_file().is_some();
+        if roles.contains(&role)
+            && section.database.url.is_empty()
+            && (has_postgres || is_split && is_new)
+        {
+            tracing::warn!(
+                "{role}.database.url is empty, so this process keeps the data of {role} in a SQLite file that no other replica sees"
+            );
+        }
+    }
 }
 
 /// Fails if a database of these roles is missing, or was only partly restored. Creates nothing.
@@ -37,6 +63,7 @@ pub async fn ensure_databases_are_whole(
     roles: &[Role],
 ) -> Result<(), Advice> {
     marker::ensure_no_restore_is_unfinished(settings, roles)?;
+    marker::ensure_none_has_lost_its_address(settings, roles)?;
     marker::ensure_none_is_missing(settings, roles).await
 }
 

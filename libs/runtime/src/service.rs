@@ -52,6 +52,11 @@ pub trait Service: Send + Sync + 'static {
         Ok(())
     }
 
+    /// Stops what is unsafe after its PostgreSQL database went back in time, until the operator has acted.
+    async fn hold_after_loss(&self, _database: &Database) -> storage::Result<()> {
+        Ok(())
+    }
+
     /// Takes back what the service has concluded from a date that was too late.
     async fn handle_clock_set_back(&self, _database: &Database) -> storage::Result<()> {
         Ok(())

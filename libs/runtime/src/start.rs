@@ -3,14 +3,18 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::{BoxFuture, join_all, try_join};
-use tongguan_meters::{POOL_CONNECTIONS, POOL_MAX_CONNECTIONS, label};
+use futures::FutureExt as _;
+use futures::future::{BoxFuture, join, join_all, try_join};
+use tongguan_meters::{
+    CLOCK_OFFSET, DROPPED_LOG_LINES, POOL_CONNECTIONS, POOL_MAX_CONNECTIONS, label,
+};
 use tongguan_rpc::LogThrottle;
-use tongguan_storage::{Database, close, connect, ping, pool_usage};
+use tongguan_storage::{Database, On, close, connect, ping, pool_usage};
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::{Clock, ClockAndIds, StorageErrorKind};
 
 use crate::certificates::record_expiry_metrics;
+use crate::lost_data::postgres_marker::MarkKeeper;
 use crate::lost_data::watch::DataWatch;
 use crate::lost_data::{Advice, DataStatus, ensure_data_are_whole};
 use crate::waiting::serve_admin_while;
@@ -197,7 +201,14 @@ impl StartedProcess {
                     record_expiry_metrics(&*settings, &clock);
                 }
 
+                DROPPED_LOG_LINES.set(tongguan_telemetry::count_dropped_log_lines(), &[]);
+
                 for (role, database) in &databases {
+                    // SQLite has the clock of its process.
+                    if matches!(database, On::Sqlite(_)) {
+                        CLOCK_OFFSET.set(0, &[label("service", role.name())]);
+                    }
+
                     let pool = pool_usage(database);
                     let name = || label("db.client.connection.pool.name", role.name());
                     let state = |state| [name(), label("db.client.connection.state", state)];
@@ -243,9 +254,26 @@ impl StartedProcess {
                 .await;
         });
 
-        Box::pin(serve(self.process.with_priorities(&self.suite.access))).await?;
+        let mut keepers: Vec<MarkKeeper> = watch
+            .databases
+            .iter()
+            .filter_map(|(role, database)| {
+                MarkKeeper::new(&watch.settings, *role, database, &watch.clock)
+            })
+            .collect();
+        let keeping =
+            join_all(keepers.iter_mut().map(MarkKeeper::run)).then(|_| std::future::pending());
+        let serving = Box::pin(serve(self.process.with_priorities(&self.suite.access)));
+        tokio::select! {
+            served = serving => served?,
+            () = keeping => {}
+        }
 
-        let _timed_out = tokio::time::timeout(CLOSE_TIMEOUT, watch.advance_markers()).await;
+        let marking = join(
+            watch.advance_markers(),
+            join_all(keepers.iter_mut().map(MarkKeeper::finish)),
+        );
+        let _timed_out = tokio::time::timeout(CLOSE_TIMEOUT, marking).await;
         close_databases(&watch.databases).await;
         Ok(())
     }

@@ -120,7 +120,7 @@ pub async fn trusted_time(database: &Database, now: OffsetDateTime) -> Result<Of
 
 /// `None` if no time was ever stored.
 async fn read_record(database: &Database) -> Result<Option<ClockRecord>> {
-    const READ: &str = "select name, number from database_marks";
+    const READ: &str = "select name, number from database_marks where name like 'clock%'";
     let rows: Vec<(String, i64)> =
         on!(database, |pool| sqlx::query_as(READ).fetch_all(pool).await)?;
 

@@ -11,7 +11,7 @@ use sqlx_postgres::{PgPool, Postgres};
 use sqlx_sqlite::SqlitePool;
 use sqlx_sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
 
-use crate::postgres_url::{ServerVerification, server_verification};
+use crate::postgres_url::{ServerVerification, parse_hosts, server_verification};
 use crate::query_builder::STATEMENT_CACHE_CAPACITY;
 use crate::sqlite_write_lock::{ImmediateTransaction, close_write_connection};
 use crate::{Error, Result, primary, with_statement_timeout};
@@ -177,6 +177,31 @@ impl Config {
         } else {
             Ok(ServerVerification::Local)
         }
+    }
+
+    /// A PostgreSQL address without its password and its settings. It tells one database from another.
+    pub fn describe_postgres_address(&self) -> Option<String> {
+        let hosts = parse_hosts(&self.url).ok().filter(|_| self.is_postgres())?;
+        let first = hosts.first()?;
+        let servers: Vec<String> = hosts
+            .iter()
+            .map(|host| format!("{}:{}", host.get_host(), host.get_port()))
+            .collect();
+
+        // The options can choose a schema.
+        let (name, options) = (
+            first.get_database().unwrap_or_default(),
+            first.get_options().unwrap_or_default(),
+        );
+        Some(
+            format!(
+                "{}@{}/{name} {options}",
+                first.get_username(),
+                servers.join(",")
+            )
+            .trim_end()
+            .to_owned(),
+        )
     }
 
     /// Path of the SQLite file, if the address names one.

@@ -45,6 +45,7 @@ pub mod packed;
 mod postgres_url;
 mod primary;
 pub mod probe;
+pub mod process_mark;
 mod query_builder;
 mod reader;
 pub mod records;
@@ -76,7 +77,7 @@ pub use savepoint::{
 pub use sqlite_write_lock::{ImmediateTransaction, WriteLock, WriteLockGuard};
 #[doc(hidden)]
 pub use sqlx;
-pub use sqlx_postgres::Postgres;
+pub use sqlx_postgres::{PgPool, Postgres};
 pub use sqlx_sqlite::{Sqlite, SqlitePool};
 pub use statement_timeout::{boxed, set_statement_timeout, with_statement_timeout};
 pub use storage_format::{RecordColumns, StorageFormat, decode_record};

@@ -50,5 +50,10 @@ pub async fn list(database: &Database) -> Result<Vec<DataLoss>> {
 /// Ends the report of all losses, and returns their number.
 pub async fn acknowledge(database: &Database) -> Result<u64> {
     const DELETE: &str = "delete from data_losses";
+
+    // Without a loss on record, this must not hide one that the next start would notice.
+    if !list(database).await?.is_empty() {
+        crate::process_mark::settle_losses(database).await?;
+    }
     execute!(database, |pool| sqlx::query(DELETE).execute(pool))
 }

@@ -12,14 +12,17 @@ pub enum Mark {
     MinimumProgram,
     /// Not 0 while SQLite's write-ahead log may still have pages from before an erasure.
     ErasedPagesInLog,
+    /// When the operator last restored the database or acknowledged a loss, as a [process mark](crate::process_mark).
+    LossesSettled,
 }
 
 impl Mark {
-    const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Generation => "generation",
             Self::MinimumProgram => "minimum_program",
             Self::ErasedPagesInLog => "erased_pages_in_log",
+            Self::LossesSettled => "losses_settled",
         }
     }
 

@@ -17,6 +17,7 @@ mod scrape;
 mod variables;
 
 use std::io::IsTerminal;
+use std::sync::OnceLock;
 
 use opentelemetry::global;
 use opentelemetry::trace::TracerProvider;
@@ -26,7 +27,7 @@ use opentelemetry_sdk::metrics::SdkMeterProvider;
 use opentelemetry_sdk::propagation::TraceContextPropagator;
 use opentelemetry_sdk::trace::{SdkTracerProvider, SpanProcessor};
 use tracing::Level;
-use tracing_appender::non_blocking::WorkerGuard;
+use tracing_appender::non_blocking::{ErrorCounter, NonBlockingBuilder, WorkerGuard};
 use tracing_subscriber::filter::{LevelFilter, filter_fn};
 use tracing_subscriber::fmt::writer::BoxMakeWriter;
 use tracing_subscriber::layer::SubscriberExt;
@@ -47,6 +48,8 @@ use sampler::TraceSampler;
 /// trace it would collect all background work of the process without end.
 const TASK_SPAN_NAME: &str = "task";
 
+static DROPPED_LINES: OnceLock<ErrorCounter> = OnceLock::new();
+
 type BoxedLayer = Box<dyn Layer<Registry> + Send + Sync>;
 
 /// Active telemetry; [`Telemetry::shutdown`] delivers queued data.
@@ -56,7 +59,7 @@ pub struct Telemetry {
     metrics: SdkMeterProvider,
     logs: Option<SdkLoggerProvider>,
     /// Writes the queued log lines when it is dropped.
-    _log_thread: Option<WorkerGuard>,
+    _log_thread: WorkerGuard,
 }
 
 /// Sets telemetry up for this process, which serves `role` (such as `registry`, or `tongguan` for all roles).
@@ -150,14 +153,23 @@ fn install(config: &Config, role: &str, traces: SdkTracerProvider) -> Result<Tel
     })
 }
 
-/// A window of Windows takes no output while its user selects text. The log then waits on a thread of its own, and no call does.
-fn open_stderr() -> (BoxMakeWriter, Option<WorkerGuard>) {
-    if cfg!(windows) && std::io::stderr().is_terminal() {
-        let (writer, thread) = tracing_appender::non_blocking(std::io::stderr());
-        (BoxMakeWriter::new(writer), Some(thread))
-    } else {
-        (BoxMakeWriter::new(std::io::stderr), None)
-    }
+/// The reader of a pipe can hang, and a window of Windows takes no output while its user selects
+/// text. The log then waits on a thread of its own, and no call does.
+fn open_stderr() -> (BoxMakeWriter, WorkerGuard) {
+    const MAX_WAITING_LINES: usize = 20_000;
+
+    let (writer, thread) = NonBlockingBuilder::default()
+        .buffered_lines_limit(MAX_WAITING_LINES)
+        .finish(std::io::stderr());
+    DROPPED_LINES.get_or_init(|| writer.error_counter());
+    (BoxMakeWriter::new(writer), thread)
+}
+
+/// How many log lines were dropped, because too many waited for standard error.
+pub fn count_dropped_log_lines() -> u64 {
+    DROPPED_LINES
+        .get()
+        .map_or(0, |counter| counter.dropped_lines() as u64)
 }
 
 /// The layer that writes log lines to standard error, as JSON or as readable text.

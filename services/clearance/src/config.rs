@@ -84,6 +84,9 @@ pub struct Config {
     pub pack_interval_ms: u64,
     /// Longest delay before clearance reconnects to a peer's event stream that ended or failed, milliseconds.
     pub follow_interval_ms: u64,
+    /// For how long clearance may fail to hear of thefts, reports and rules, seconds. After that it renews no status list, and a
+    /// car that it cannot judge afresh gets COULD_NOT_CHECK. With 0 it only reports the age.
+    pub max_knowledge_age_seconds: u64,
     /// Days before the deregistration deadline on which the exporter is reminded. The last reminder follows a day after it.
     pub deregistration_reminder_days: Vec<u16>,
     /// How often clearance looks for new events for open watch streams, milliseconds.
@@ -126,6 +129,7 @@ impl Default for Config {
             worker_interval_ms: 1_000,
             pack_interval_ms: 15_000,
             follow_interval_ms: 5_000,
+            max_knowledge_age_seconds: 300,
             deregistration_reminder_days: vec![30, 14, 3],
             watch_interval_ms: 250,
             max_message_bytes: 8 * 1024 * 1024,
@@ -134,6 +138,18 @@ impl Default for Config {
 }
 
 impl Config {
+    /// `None` if the age of knowledge is only reported.
+    pub(crate) fn max_knowledge_age(&self) -> Option<std::time::Duration> {
+        (self.max_knowledge_age_seconds > 0)
+            .then(|| std::time::Duration::from_secs(self.max_knowledge_age_seconds))
+    }
+
+    /// The interval of work that must happen several times within the greatest age of knowledge.
+    pub(crate) fn fit_into_knowledge_age(&self, usual: std::time::Duration) -> std::time::Duration {
+        let quarter = self.max_knowledge_age().map_or(usual, |age| age / 4);
+        usual.min(quarter.max(std::time::Duration::from_secs(1)))
+    }
+
     /// Unless a verification page is set, certificates name that of the console at this public address, if there is one.
     #[must_use]
     pub fn with_console_at(self, public_url: &str) -> Self {

@@ -387,6 +387,11 @@ pub enum Error {
         "this installation is a restored copy, and its original may still use the same certificates and invoice numbers: once the original is stopped, run `tongguan restore --original-is-stopped`"
     )]
     RestoredCopy,
+    /// The database went back in time, and the operator has not acknowledged that yet.
+    #[error(
+        "the issuer has lost data, and vouches for no certificate until its operator has entered them again: `tongguan doctor` says what to do"
+    )]
+    HeldAfterLoss,
     /// A witness saw a log that the stored log does not continue: an old copy was restored, or the log forked. The service then
     /// does not start and signs nothing.
     #[error(
@@ -544,7 +549,9 @@ impl Error {
                 | PermissionObstacle::OfficerIsAuthor { .. },
             ) => (Code::FailedPrecondition, ErrorReason::SecondPersonRequired),
             Self::OverrideDiffers => (Code::FailedPrecondition, ErrorReason::OverrideDiffers),
-            Self::RestoredCopy => (Code::FailedPrecondition, ErrorReason::RestoredCopy),
+            Self::RestoredCopy | Self::HeldAfterLoss => {
+                (Code::FailedPrecondition, ErrorReason::RestoredCopy)
+            }
             Self::Barred { .. } => (Code::FailedPrecondition, ErrorReason::LogBarred),
             Self::Invalid(_) => (Code::InvalidArgument, ErrorReason::InvalidFields),
             Self::Page(_) => (Code::InvalidArgument, ErrorReason::PageTokenInvalid),

@@ -53,6 +53,7 @@ use certificates::{issuer, keys};
 use papers::rpc::PapersHandlers;
 use rpc::trade::TradeHandlers;
 use services::Services;
+use worker::knowledge::watch_knowledge;
 use worker::publish_mandates::run_mandate_publisher;
 use worker::publish_stop_orders::run_stop_order_publisher;
 use worker::queue_length::sample_queue_length;
@@ -93,6 +94,7 @@ pub fn serve<'a>(
         let services =
             Services::open(config, database, peers, access, clock_and_ids, tasks).await?;
         services.callers.load_tenants_without_authority().await?;
+        services.worker.read_hold_and_losses().await?;
 
         start_background_tasks(&services, watch_interval, tasks);
         Ok(route_services(services, access, tasks, max_message_bytes))
@@ -146,6 +148,7 @@ fn start_background_tasks(services: &Services, watch_interval: Duration, tasks: 
     );
     let packs = follow::watch_rule_packs(worker.clone(), first_tenant);
     tasks.spawn("clearance packs", packs);
+    tasks.spawn("clearance knowledge", watch_knowledge(worker.clone()));
     tasks.spawn("clearance measures", sample_queue_length(worker.clone()));
 }
 

@@ -369,9 +369,9 @@ fn collect_one_result_per_vin<T>(
     }
 }
 
-/// The error that stops a restored copy from issuing certificates.
-pub(crate) fn restored_backup_error() -> PeerError {
-    issuer_refusal(crate::Error::RestoredCopy.to_string())
+/// The error with which a licensed case waits while the database is held back.
+pub(crate) fn hold_error(hold: &crate::Error) -> PeerError {
+    issuer_refusal(hold.to_string())
 }
 
 /// The error with which a licensed case waits while its last day has passed only by a jump of the clock.

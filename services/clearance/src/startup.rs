@@ -13,6 +13,8 @@ use tongguan_runtime::{
 };
 use tongguan_storage::{self as storage, Database, Migrations};
 
+use crate::certificates::keys::signing_key_file;
+use crate::certificates::store::log::LogStore;
 use crate::{Config, Peers, document_key_file, restored, root_key_file};
 
 #[async_trait]
@@ -89,6 +91,18 @@ impl Service for Config {
         Ok(())
     }
 
+    /// A database without certificates can vouch for none.
+    async fn hold_after_loss(&self, database: &Database) -> storage::Result<()> {
+        if LogStore::new(database.clone())
+            .list_leaf_hashes(0, 1)
+            .await?
+            .is_empty()
+        {
+            return Ok(());
+        }
+        restored::hold_after_loss(database).await
+    }
+
     async fn handle_clock_set_back(&self, database: &Database) -> storage::Result<()> {
         restored::check_all_cars_again(database).await
     }
@@ -103,12 +117,13 @@ impl Service for Config {
             .unwrap_or_default()
     }
 
-    /// On PostgreSQL, clearance creates no key for documents.
+    /// On PostgreSQL, clearance creates no key for documents, and other replicas may sign.
     fn list_irreplaceable_keys(&self, is_sqlite: bool) -> Vec<PathBuf> {
         let document_key = document_key_file(self).filter(|_| is_sqlite);
         root_key_file(self)
             .into_iter()
             .chain(document_key)
+            .chain(signing_key_file(self).filter(|_| !is_sqlite))
             .collect()
     }
 

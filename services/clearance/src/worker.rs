@@ -7,6 +7,7 @@ mod case_in_progress;
 mod certify;
 pub(crate) mod follow;
 mod gather;
+pub(crate) mod knowledge;
 pub(crate) mod publish_mandates;
 pub(crate) mod publish_stop_orders;
 pub(crate) mod queue_length;

@@ -183,7 +183,14 @@ impl DestinationRules for GrpcHandlers {
             Vec::new()
         };
 
+        let confirmed_publications = if request.count_publications {
+            Some(self.service.count_confirmed_publications().await?)
+        } else {
+            None
+        };
+
         Ok(Response::new(pb::ListMarketsResponse {
+            confirmed_publications,
             without_rules: without_rules
                 .iter()
                 .map(|view| encode_market(view, now))

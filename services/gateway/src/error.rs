@@ -172,6 +172,15 @@ pub enum Error {
         /// The newest valid cursor.
         newest: u64,
     },
+    /// The log has another event under the number of a cursor.
+    #[error(
+        "the event {after} has another hash: the log was restored from an older copy, or the cursor belongs to another log; read \
+         it again from 0, and skip the ids that you know"
+    )]
+    CursorOfOtherLog {
+        /// The requested cursor.
+        after: u64,
+    },
     /// The audit log cannot record a call, so the gateway does not answer it.
     #[error("the call fails, because the audit log cannot record it; retry later")]
     NotRecorded,
@@ -245,7 +254,9 @@ impl Error {
             Self::TooDeep => (Code::InvalidArgument, ErrorReason::MessageUnreadable),
             Self::Page(_) => (Code::InvalidArgument, ErrorReason::PageTokenInvalid),
             Self::CursorPruned { .. } => (Code::OutOfRange, ErrorReason::CursorPruned),
-            Self::CursorAhead { .. } => (Code::OutOfRange, ErrorReason::InvalidFields),
+            Self::CursorAhead { .. } | Self::CursorOfOtherLog { .. } => {
+                (Code::OutOfRange, ErrorReason::InvalidFields)
+            }
             Self::MarketUnknown { .. } => (Code::NotFound, ErrorReason::MarketUnknown),
             Self::JobNotFound(_)
             | Self::EndpointNotFound(_)
@@ -324,6 +335,7 @@ impl Failure for Error {
             Self::Job(JobChangeError::Gap { .. }) => "first_row",
             Self::BasisUnknown(_) => "x-legal-basis",
             Self::CursorAhead { .. } => "after",
+            Self::CursorOfOtherLog { .. } => "after_sha256",
             Self::Account(AccountError::InspectorRole) => "roles",
             Self::Account(AccountError::BodyIsCompany) => "body.organisation",
             Self::ClockTooFar(_) => "time",

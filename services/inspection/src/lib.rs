@@ -28,6 +28,11 @@ pub async fn test_evidence_store(config: &Config) -> Result<(), Error> {
     Ok(objects.self_test().await?)
 }
 
+/// The SHA-256 of each stored photograph or other evidence, by which its file is named.
+pub async fn list_evidence_digests(database: &Database) -> tongguan_storage::Result<Vec<String>> {
+    store::list_evidence_digests(database).await
+}
+
 /// Database migrations of this service.
 pub fn migrations() -> Migrations {
     tongguan_storage::migrations!()

@@ -20,6 +20,7 @@ mod reviews;
 mod submission;
 mod upload_parts;
 
+pub(crate) use evidence::list_evidence_digests;
 use std::fmt::Display;
 use std::str::FromStr;
 

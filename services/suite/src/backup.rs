@@ -5,6 +5,7 @@
 
 pub(crate) mod automatic;
 mod error;
+pub mod missing_evidence;
 mod restore;
 pub(crate) mod schedule;
 mod verify;

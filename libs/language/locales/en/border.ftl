@@ -44,6 +44,7 @@ border-reason-car-not-compared = Now compare the car: its VIN, and any value mar
 border-reason-vin-not-listed = This car's VIN is missing from the manifest, or the VIN or its certificate is there twice.
 border-reason-findings = Something is on record against the car, such as damage or a ban. Read what was found.
 border-reason-records-unread = The issuer could not read all records of the car just now, so a recent theft or finding may be missing. Check again in a moment.
+border-reason-data-lost = The issuer has lost records and is entering them again, so a recent theft or ban may be missing. Ask the issuer.
 border-reason-issuer-silent = The issuer did not answer, so only its status list was read. Check again in a moment.
 border-reason-other-colour-seen = An officer saw another colour than the certificate's. Compare the colour.
 border-reason-last-day-moved = The car must leave China earlier than its certificate says. Check the day of its departure.

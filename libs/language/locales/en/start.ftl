@@ -5,6 +5,7 @@ cli-recovery-start-failed = Tongguan has not started. This command checks the in
 cli-recovery-missing-database = { $file } is missing, although it was in use.
 cli-recovery-empty-database = { $file } is empty, although it was in use; its data may be in a lost file { $file }-wal.
 cli-recovery-put-back = If the file was only moved, put it back.
+cli-recovery-was-on-postgres = { $role } has used PostgreSQL, and would now begin with an empty SQLite file. Set { $role }.database.url again. If you do want SQLite, delete { $file }.
 cli-recovery-restore-with = To restore it, run: { $command }
 cli-recovery-start-afresh = To start afresh without these data, move these away: { $files }
 cli-recovery-missing-key = The key { $file } is missing, and stored data need it.

@@ -5,6 +5,7 @@ cli-recovery-start-failed = Tongguan не запустился. Эта кома�
 cli-recovery-missing-database = Файла { $file } нет, хотя он использовался.
 cli-recovery-empty-database = Файл { $file } пуст, хотя он использовался; данные могут быть в потерянном файле { $file }-wal.
 cli-recovery-put-back = Если файл только переместили, верните его.
+cli-recovery-was-on-postgres = Служба { $role } работала с PostgreSQL, а теперь начала бы с пустого файла SQLite. Снова задайте { $role }.database.url. Если вам нужен именно SQLite, удалите { $file }.
 cli-recovery-restore-with = Чтобы восстановить его, выполните: { $command }
 cli-recovery-start-afresh = Чтобы начать заново без этих данных, уберите: { $files }
 cli-recovery-missing-key = Ключа { $file } нет, а он нужен сохранённым данным.

@@ -42,6 +42,7 @@ border-reason-car-not-compared = 请核对实车的车架号及标有“?”的�
 border-reason-vin-not-listed = 舱单未列出该车的车架号，或车架号、证书有重复。
 border-reason-findings = 该车有已查明的问题，例如损伤或禁止事项。请阅读具体内容。
 border-reason-records-unread = 签发方此刻未能读取该车的全部记录，可能遗漏最近的盗抢或其他问题。请稍后再次核验。
+border-reason-data-lost = 签发方丢失了部分记录，正在重新录入，近期的盗抢或禁止事项可能缺失。请向签发方核实。
 border-reason-issuer-silent = 签发方没有响应，只读取了其状态列表。请稍后再次核验。
 border-reason-other-colour-seen = 有关员看到的颜色与证书不符。请核对颜色。
 border-reason-last-day-moved = 该车须早于证书所载日期离开中国。请核对离境日期。

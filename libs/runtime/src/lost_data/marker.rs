@@ -10,9 +10,9 @@ use std::path::{Path, PathBuf};
 use time::OffsetDateTime;
 use tongguan_language::text;
 use tongguan_storage::marks::Mark;
-use tongguan_storage::{self as storage, Database, durable};
+use tongguan_storage::{self as storage, Database, On, durable};
 
-use super::{Advice, MANUAL};
+use super::{Advice, MANUAL, postgres_marker};
 use crate::{Installation, Role, Service};
 
 const PREFIX: &str = "expects-";
@@ -80,6 +80,34 @@ pub fn ensure_no_restore_is_unfinished(
             "cli-recovery-unfinished-restore",
             files = markers.join(", ")
         )
+    }))
+}
+
+/// Fails if a role that has served a PostgreSQL database would now get a new SQLite file.
+pub(super) fn ensure_none_has_lost_its_address(
+    settings: &dyn Installation,
+    roles: &[Role],
+) -> Result<(), Advice> {
+    let moved: Vec<(Role, PathBuf)> = roles
+        .iter()
+        .filter(|role| settings.database(**role).missing_sqlite_file().is_some())
+        .map(|role| (*role, postgres_marker::find_path(settings, *role)))
+        .filter(|(_, marker)| marker.exists())
+        .collect();
+    if moved.is_empty() {
+        return Ok(());
+    }
+
+    Err(Advice::from_lines(move |language| {
+        let describe = |(role, marker): &(Role, PathBuf)| {
+            text!(
+                language,
+                "cli-recovery-was-on-postgres",
+                role = role.name(),
+                file = marker.display().to_string()
+            )
+        };
+        moved.iter().map(describe).collect()
     }))
 }
 
@@ -184,20 +212,24 @@ pub async fn is_ahead_of(
     role: Role,
     database: &Database,
 ) -> storage::Result<bool> {
+    if let On::Postgres(pool) = database {
+        return postgres_marker::is_ahead_of(settings, role, pool).await;
+    }
     match read_generation(settings, role) {
         Some(generation) => Ok(generation > Mark::Generation.read(database).await?),
         None => Ok(false),
     }
 }
 
-/// Records a loss, and returns true, if the database is older than its marker.
+/// Records a loss, and returns true, if a SQLite database is older than its marker.
 pub async fn record_loss_if_ahead(
     settings: &dyn Installation,
     role: Role,
     database: &Database,
     now: OffsetDateTime,
 ) -> storage::Result<bool> {
-    let is_ahead = is_ahead_of(settings, role, database).await?;
+    let is_ahead =
+        matches!(database, On::Sqlite(_)) && is_ahead_of(settings, role, database).await?;
     if is_ahead {
         storage::losses::record(database, role.name(), now).await?;
     }

@@ -13,12 +13,13 @@ use tongguan_certificate::log::entry::join_bundle;
 use tongguan_certificate::log::tile::Tile;
 use tongguan_certificate::{
     Checkpoint, Digest, Live, NoteKey, NoteKeyKind, PublicKey, SignedCheckpoint, Signer as _,
-    Timestamp, Tree, Trust, Verifier,
+    Timestamp, Tree, Trust, TrustBundle, Verifier,
 };
 use tongguan_rpc::Tasks;
 
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::keys::{IssuerKey, IssuerKeys};
+use crate::certificates::knowledge::Knowledge;
 use crate::certificates::store::IssuedCertificate;
 use crate::certificates::store::issue::LogSigningContext;
 use crate::certificates::store::log::{self, LogStore};
@@ -42,6 +43,7 @@ pub(crate) struct Issuer {
     pub(crate) name: String,
     pub(crate) simulated: bool,
     pub(crate) keys: IssuerKeys,
+    pub(crate) knowledge: Knowledge,
     log_key: NoteKey,
     tree: Mutex<Tree>,
     verifier: RwLock<Arc<Verifier>>,
@@ -115,6 +117,15 @@ impl Issuer {
             return Err(Error::LogDamaged);
         }
 
+        if stored
+            .as_ref()
+            .is_some_and(|bundle| bundle.key(keys.issuer.key_id()).is_none())
+        {
+            tracing::warn!(
+                "certificates are now signed with a key that no trust bundle has announced: give it to every replica, and tell offline verifiers to fetch the new bundle"
+            );
+        }
+
         let list_names = StatusListNames::open(config, &store, stored.is_none()).await?;
         let bundle =
             load_or_renew_trust_bundle(stored, config, &keys, &log_key, &witnesses, &store, now)
@@ -123,6 +134,7 @@ impl Issuer {
             name: config.issuer.clone(),
             simulated: config.simulated,
             keys,
+            knowledge: Knowledge::new(config.max_knowledge_age()),
             log_key,
             tree: Mutex::new(tree),
             verifier: RwLock::new(Arc::new(Verifier::new(bundle))),
@@ -311,6 +323,21 @@ impl Issuer {
 
     pub(crate) fn verifier(&self) -> Arc<Verifier> {
         read_cloned(&self.verifier)
+    }
+
+    /// Takes over a trust bundle that another replica has published, so that its certificates verify here too.
+    pub(crate) async fn load_newer_trust_bundle(&self) -> Result<(), Error> {
+        let current = self.verifier();
+        let stored = self.store.latest_trust_bundle().await?;
+        let newer = stored
+            .filter(|bytes| bytes != current.bundle().as_bytes())
+            .and_then(|bytes| TrustBundle::open(&bytes, &[self.root_key().clone()]).ok())
+            .filter(|bundle| bundle.trust().version > current.bundle().trust().version);
+
+        if let Some(bundle) = newer {
+            write_locked(&self.verifier, Arc::new(Verifier::new(bundle)));
+        }
+        Ok(())
     }
 
     /// Returns a verifier with the current trust bundle, which it renews first if that is due. If the renewal fails, the old

@@ -21,6 +21,8 @@ use crate::error::Error;
 use pkcs11::Pkcs11Token;
 use queue::SigningQueue;
 
+/// File of the key that signs certificates and status lists.
+const SIGNING_KEY_FILE: &str = "issuer-es256.pk8";
 /// File of the announced next key.
 const NEXT_KEY_FILE: &str = "issuer-es256.next.pk8";
 /// File of the key that signs trust bundles.
@@ -162,7 +164,7 @@ impl IssuerKeys {
             Ok::<_, Error>(file.map(|file| IssuerKey::from_file_key(file, &signing_block)))
         };
 
-        let issuer = load_key(&token_config.issuer, "issuer-es256.pk8", Algorithm::Es256)?;
+        let issuer = load_key(&token_config.issuer, SIGNING_KEY_FILE, Algorithm::Es256)?;
         let root = load_key(&token_config.root, ROOT_KEY_FILE, Algorithm::Es256)?;
         let log = load_key(&token_config.log, LOG_KEY_FILE, Algorithm::Ed25519)?;
 
@@ -201,6 +203,13 @@ impl IssuerKeys {
 pub fn root_key_file(config: &Config) -> Option<PathBuf> {
     let is_in_token = !config.pkcs11.module.is_empty() && !config.pkcs11.root.is_empty();
     (!is_in_token && !config.keys.is_empty()).then(|| Path::new(&config.keys).join(ROOT_KEY_FILE))
+}
+
+/// The file of the key that signs certificates; `None` if that key is in a token or in memory.
+pub(crate) fn signing_key_file(config: &Config) -> Option<PathBuf> {
+    let is_in_token = !config.pkcs11.module.is_empty() && !config.pkcs11.issuer.is_empty();
+    (!is_in_token && !config.keys.is_empty())
+        .then(|| Path::new(&config.keys).join(SIGNING_KEY_FILE))
 }
 
 /// Renames the file of the log key, so that the next start creates a new key. Returns the file's new path, or `None` if a token

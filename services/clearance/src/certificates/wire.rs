@@ -277,6 +277,14 @@ impl From<IssuedCertificate> for pb::Reservation {
 pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::CertificateCheck {
     let issued = checked.issued;
     let mut compared = checked.comparisons.iter();
+    let good_verdict = if checked
+        .remarks
+        .contains(&tongguan_border::Reason::NotChecked)
+    {
+        pb::Verdict::CouldNotCheck
+    } else {
+        pb::Verdict::Valid
+    };
     let verdict = match issued.state {
         CertificateState::Suspended { .. } | CertificateState::Revoked { .. } => {
             pb::Verdict::Revoked
@@ -284,8 +292,8 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
         _ if compared.any(|comparison| comparison.result == MatchResult::Differs) => {
             pb::Verdict::OtherCar
         }
-        CertificateState::Live => pb::Verdict::Valid,
-        CertificateState::Reserved { .. } if checked.is_own_reservation => pb::Verdict::Valid,
+        CertificateState::Live => good_verdict,
+        CertificateState::Reserved { .. } if checked.is_own_reservation => good_verdict,
         CertificateState::Reserved { .. } => pb::Verdict::Reserved,
         CertificateState::Used { .. } => pb::Verdict::Used,
         CertificateState::Superseded { .. } => pb::Verdict::Superseded,

@@ -81,6 +81,24 @@ impl PeerClients {
         self.list_packs(tenant, false).await
     }
 
+    /// The number of confirmed publications of rule packs; `None` from version 0.6.0.
+    pub(crate) async fn count_publications(
+        &self,
+        tenant: &Tenant,
+    ) -> Result<Option<u64>, PeerError> {
+        let request = destinations::ListMarketsRequest {
+            page_size: 1,
+            skip_words: true,
+            count_publications: true,
+            ..Default::default()
+        };
+        let page = DestinationRulesClient::new(self.peers.destinations.clone())
+            .list_markets(self.build_request(tenant, request, self.timeout))
+            .await
+            .map_err(map_peer_error("destinations"))?;
+        Ok(page.into_inner().confirmed_publications)
+    }
+
     /// Lists the packs in force. With `bypass_cache`, also one that another replica of the peer published a moment ago.
     pub(crate) async fn list_packs(
         &self,
@@ -97,6 +115,7 @@ impl PeerClients {
                 page_token,
                 skip_words: true,
                 latest: bypass_cache,
+                count_publications: false,
             };
             let call = client.list_markets(self.build_request(tenant, request, self.timeout));
             let page = call_unless_silent("destinations", call).await?.into_inner();

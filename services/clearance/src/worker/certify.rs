@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use futures::StreamExt as _;
 use time::OffsetDateTime;
 use tongguan_rpc::{background_work_span, link_span};
+use tongguan_runtime::Role;
+use tongguan_storage::losses;
 use tongguan_vocabulary::{ClockOffset, Tenant};
 use tracing::Instrument as _;
 use uuid::Uuid;
@@ -18,14 +20,15 @@ use crate::cases::domain::{Case, Event, State};
 use crate::cases::service::judge::judging::Purpose;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
-use crate::cases::store::restored_copy::is_issuing_suspended;
+use crate::cases::store::restored_copy::find_hold;
 use crate::cases::store::work::ClaimedCase;
 use crate::certificates::service::Certificates;
 use crate::certificates::service::issue::SigningRequest;
 use crate::certificates::store::issue::PendingCertificate;
 use crate::error::Error;
 use crate::metrics;
-use crate::peers::{clock_jump_error, restored_backup_error};
+use crate::peers::{clock_jump_error, hold_error};
+use crate::restored::hold_after_loss;
 
 /// A case that may be certified, and the expiry of its certificate.
 pub(super) struct CertifiableCase {
@@ -61,13 +64,12 @@ impl Worker {
             return 0;
         }
 
-        match is_issuing_suspended(self.queue.database()).await {
-            Ok(false) => {}
-            Ok(true) => {
-                // A restored copy may not issue certificates yet.
+        match find_hold(self.queue.database()).await {
+            Ok(None) => {}
+            Ok(Some(hold)) => {
                 let waiting = licensed
                     .into_iter()
-                    .map(|(claim, tracked)| (claim, tracked, restored_backup_error()));
+                    .map(|(claim, tracked)| (claim, tracked, hold_error(&hold)));
                 return self.postpone_cases(waiting.collect()).await;
             }
             Err(error) => {
@@ -297,7 +299,14 @@ impl Worker {
         let outcome = self
             .certificate_store
             .issue_certificates(&context, &mut pending_issues, &log)
-            .await?;
+            .await;
+        if matches!(outcome, Err(Error::LogDamaged)) {
+            // This process knows entries of the log that the database lacks.
+            let database = self.queue.database();
+            hold_after_loss(database).await?;
+            losses::record(database, Role::Clearance.name(), self.clock.now()).await?;
+        }
+        let outcome = outcome?;
         for pending in pending_issues
             .iter()
             .filter(|pending| outcome.already_exported.contains(&pending.claim.id))

@@ -9,12 +9,14 @@ use std::time::Duration;
 
 use futures::StreamExt as _;
 use tokio::sync::Notify;
+use tongguan_runtime::Role;
 use tongguan_storage::lease::{self, Lease};
 use tongguan_storage::losses;
 use tongguan_vocabulary::{StreamCursor, Tenant};
 
 use super::Worker;
 use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
+use crate::cases::store::follow::CONFIRMING_OWNER;
 use crate::error::Error;
 use crate::failpoints::with_fail_points;
 use crate::peers::{ActiveRulePack, PeerEvent};
@@ -24,7 +26,10 @@ const MAX_EVENTS_PER_COMMIT: usize = 256;
 /// Duration of a follower's lease on its stream.
 const LEASE_DURATION: time::Duration = time::Duration::seconds(60);
 /// How often a follower renews its lease while the stream is silent.
-const LEASE_RENEWAL_INTERVAL: Duration = Duration::from_secs(20);
+pub(super) const LEASE_RENEWAL_INTERVAL: Duration = Duration::from_secs(20);
+/// A new stream counts as working after this silence. A proxy may end each stream before the first renewal.
+const FIRST_SILENCE: Duration = Duration::from_secs(5);
+const RULES_LEASE: &str = "follow/packs";
 
 /// Suffix of the market name under which the digests of versions confirmed for later are stored.
 const SCHEDULED_SUFFIX: &str = "/later";
@@ -38,6 +43,11 @@ enum StreamEndReason {
     LeaseHeld,
     /// The stream ended.
     StreamEnded,
+}
+
+/// The name of the lease on a tenant's stream.
+pub(super) fn name_lease(feed: &str, tenant: &str) -> String {
+    format!("follow/{feed}/{tenant}")
 }
 
 /// Follows the peers' event streams of every tenant until the process stops. Notifies `first_tenant` once there is a tenant.
@@ -89,6 +99,7 @@ pub(crate) async fn watch_rule_packs(worker: Worker, first_tenant: Arc<Notify>) 
     while !stopping.is_cancelled() {
         if let Err(error) = worker.detect_rule_pack_changes(&owner).await {
             tracing::warn!(%error, "the packs in force could not be read; they are read again");
+            worker.give_up_lease(RULES_LEASE, &owner).await;
         }
         if let Err(error) = worker
             .case_store
@@ -108,7 +119,7 @@ impl Worker {
     /// Follows one tenant's event stream from a peer service until the process stops, and reconnects with exponential backoff.
     async fn follow_with_reconnect(self, tenant: Tenant, feed: PeerEventStream) {
         let stopping = self.tasks.stopping();
-        let lease_owner = self.ids.next().to_string();
+        let lease_owner = format!("{CONFIRMING_OWNER}{}", self.ids.next());
         let max_pause = Duration::from_millis(self.config.follow_interval_ms.max(1));
         let min_pause = max_pause / 8;
         let mut pause = min_pause;
@@ -120,6 +131,8 @@ impl Worker {
                 Err(error) => {
                     let feed = feed.name();
                     tracing::warn!(%error, feed, "a peer's stream broke off; it goes on from its last event");
+                    self.give_up_lease(&name_lease(feed, tenant.as_str()), &lease_owner)
+                        .await;
                     (pause * 2).min(max_pause)
                 }
             };
@@ -138,7 +151,7 @@ impl Worker {
         tenant: &Tenant,
         feed: PeerEventStream,
     ) -> Result<StreamEndReason, Error> {
-        let name = format!("follow/{}/{tenant}", feed.name());
+        let name = name_lease(feed.name(), tenant.as_str());
         let Some(mut lease) = self.renew_lease(&name, owner).await? else {
             return Ok(StreamEndReason::LeaseHeld);
         };
@@ -153,11 +166,12 @@ impl Worker {
         };
         let started_at = tokio::time::Instant::now();
         let mut events = events.ready_chunks(MAX_EVENTS_PER_COMMIT);
+        let mut max_silence = self.config.fit_into_knowledge_age(FIRST_SILENCE);
 
         loop {
             let chunk = tokio::select! {
                 () = stopping.cancelled() => break,
-                chunk = tokio::time::timeout(LEASE_RENEWAL_INTERVAL, events.next()) => chunk,
+                chunk = tokio::time::timeout(max_silence, events.next()) => chunk,
             };
 
             let Some(renewed) = self.renew_lease(&name, owner).await? else {
@@ -169,7 +183,11 @@ impl Worker {
                 Ok(Some(chunk)) => chunk,
                 // The stream has ended. A timeout only means that it was silent, and the lease has just been renewed.
                 Ok(None) => break,
-                Err(_silence) => continue,
+                Err(_silence) => {
+                    self.queue.confirm_stream(tenant, feed).await?;
+                    max_silence = self.config.fit_into_knowledge_age(LEASE_RENEWAL_INTERVAL);
+                    continue;
+                }
             };
 
             let mut stream_error = None;
@@ -243,7 +261,44 @@ impl Worker {
                 return Ok(true);
             }
         }
+
+        let known_count = self.queue.read_publication_count().await?;
+        if known_count > 0
+            && self
+                .peers
+                .count_publications(tenant)
+                .await?
+                .is_some_and(|count| count < known_count)
+        {
+            return Ok(true);
+        }
         Ok(!losses::list(self.queue.database()).await?.is_empty())
+    }
+
+    /// Lets another replica try what has failed in this one. If that fails too, the lease ends by itself.
+    async fn give_up_lease(&self, name: &str, owner: &str) {
+        if let Ok(Some(lease)) = self.renew_lease(name, owner).await {
+            let _ends_by_itself = self.release_lease(&lease).await;
+        }
+    }
+
+    /// Returns the number of confirmed publications of rule packs. One that has fallen is a loss, which may include a ban.
+    async fn check_publication_count(&self, tenant: &Tenant) -> Result<u64, Error> {
+        let known_count = self.queue.read_publication_count().await?;
+        let count = self
+            .peers
+            .count_publications(tenant)
+            .await?
+            .unwrap_or(known_count);
+        if count < known_count {
+            losses::record(
+                self.queue.database(),
+                Role::Destinations.name(),
+                self.clock.now(),
+            )
+            .await?;
+        }
+        Ok(count)
     }
 
     /// Claims or renews a lease. Returns `None` if another process holds it.
@@ -298,7 +353,7 @@ impl Worker {
         let Some(any_tenant) = tenants.first() else {
             return Ok(());
         };
-        let Some(lease) = self.renew_lease("follow/packs", lease_owner).await? else {
+        let Some(lease) = self.renew_lease(RULES_LEASE, lease_owner).await? else {
             return Ok(());
         };
 
@@ -307,6 +362,7 @@ impl Worker {
             .peers
             .scheduled_pack_digests_by_market(any_tenant)
             .await?;
+        let publication_count = self.check_publication_count(any_tenant).await?;
         let stored_digests = self.queue.read_pack_digests().await?;
         let packs = current_pack_digests_by_name(&in_force, scheduled_packs, &stored_digests);
 
@@ -326,7 +382,13 @@ impl Worker {
 
         let marked_count = self
             .queue
-            .mark_affected_by_packs(&lease, &tenants, &changed_packs, &affected)
+            .mark_affected_by_packs(
+                &lease,
+                &tenants,
+                &changed_packs,
+                publication_count,
+                &affected,
+            )
             .await?;
         if marked_count.is_some_and(|marked_count| marked_count > 0) {
             self.wake_up.notify_one();

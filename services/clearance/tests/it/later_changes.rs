@@ -79,7 +79,7 @@ impl TestEnv {
             .unwrap()
     }
 
-    async fn verification_verdict(&self, certificate_id: &str) -> pb::Verdict {
+    pub(crate) async fn verification_verdict(&self, certificate_id: &str) -> pb::Verdict {
         let certificate = self.get_certificate(certificate_id).await;
         self.verify(&certificate.qr_text).await.verdict()
     }

@@ -35,6 +35,8 @@ pub(crate) struct ScriptedAnswers {
     pub(crate) later: Option<destinations::MarketVerdict>,
     /// The market prohibits cars that were first registered on this day.
     pub(crate) banned_registration: Option<&'static str>,
+    /// The number of confirmed publications of rule packs.
+    pub(crate) publications: u64,
     /// Bars that clearance entered or lifted, in order.
     pub(crate) bars: Vec<registry::BarState>,
     /// Facts of the last evaluation.
@@ -68,6 +70,7 @@ impl MockPeers {
             banned_registration: None,
             begins: None,
             later: None,
+            publications: 0,
             bars: Vec::new(),
             asked: None,
             vehicle_events: Vec::new(),
@@ -269,6 +272,12 @@ impl Service<http::Request<Body>> for FakePeer {
                 "ListMarkets" => {
                     respond_unary(request, move |message: destinations::ListMarketsRequest| {
                         let mut script = script.lock().unwrap();
+                        if message.count_publications {
+                            return Ok(destinations::ListMarketsResponse {
+                                confirmed_publications: Some(script.publications),
+                                ..Default::default()
+                            });
+                        }
                         script.watched.push(("markets", message.page_token));
                         let verdicts = script.verdicts.iter().cloned();
                         let markets = verdicts.map(|verdict| destinations::Market {

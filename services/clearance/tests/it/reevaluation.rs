@@ -3,7 +3,8 @@
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::decision::Outcome as Wanted;
 use tongguan_api::destinations::v1::{Effect, Outcome, RuleVerdict};
-use tongguan_storage::Database;
+use tongguan_clearance::restored::check_all_cars_again;
+use tongguan_storage::{Database, losses, on, sqlx};
 use tongguan_testkit::on_every_database;
 
 use crate::filing::wait_for_two_ready_cases;
@@ -13,6 +14,7 @@ use crate::test_env::{EXPORTER, OFFICER, SECOND_OFFICER, TestEnv, date, open_req
 
 on_every_database! { tongguan_clearance::migrations();
     accepted_requirement_lifts_a_suspension_but_does_not_cover_a_ban,
+    lost_ban_lifts_no_suspension_until_the_loss_is_acknowledged,
     sandbox_case_with_magic_vin_stays_ready_on_a_later_day,
     another_car_can_replace_one_that_left_an_open_batch,
     amended_certificate_states_the_reason_for_its_expiry_date,
@@ -44,6 +46,52 @@ async fn accepted_requirement_lifts_a_suspension_but_does_not_cover_a_ban(db: Da
     env.wait_for_event_count(&case_id, suspended, 3).await;
     let state = env.get_certificate(&id).await.state();
     assert_eq!(state, pb::certificate::State::Suspended);
+}
+
+async fn lost_ban_lifts_no_suspension_until_the_loss_is_acknowledged(db: Database) {
+    const WAITING: &str = "select count(*) from case_work where asked > looked";
+    const KNOWN_DIGEST: &str = "select position from followed where feed = 'pack/KZ'";
+    let env = TestEnv::with_database(db.clone()).await;
+    let (case_id, id) = env.certified_case().await;
+    let publish = |verdict, publications| {
+        let mut script = env.mock_peers.lock_script();
+        script.publications = publications;
+        std::mem::replace(&mut script.verdicts[1], verdict)
+    };
+    let ban = verdict_with_unmet_rule(
+        "KZ",
+        Outcome::Prohibited,
+        "KZ-BAN-1",
+        RuleVerdict::Violated,
+        Effect::Prohibit,
+    );
+    let before_ban = publish(with_pack_version(ban, "2026.12.1", "01"), 1);
+    env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
+
+    let digest = before_ban.pack.clone().unwrap().digest;
+    publish(before_ban, 0);
+    let mut polls = tokio::time::interval(std::time::Duration::from_millis(20));
+    loop {
+        polls.tick().await;
+        let known: String = on!(&db, |pool| sqlx::query_scalar(KNOWN_DIGEST)
+            .fetch_one(pool)
+            .await)
+        .unwrap();
+        let waiting: i64 = on!(&db, |pool| sqlx::query_scalar(WAITING)
+            .fetch_one(pool)
+            .await)
+        .unwrap();
+        if known == digest && waiting == 0 {
+            break;
+        }
+    }
+
+    assert_eq!(env.verification_verdict(&id).await, pb::Verdict::Revoked);
+    assert_eq!(losses::list(&db).await.unwrap()[0].service, "destinations");
+
+    losses::acknowledge(&db).await.unwrap();
+    check_all_cars_again(&db).await.unwrap();
+    env.wait_for_event(&case_id, "CERTIFICATE_REINSTATED").await;
 }
 
 async fn sandbox_case_with_magic_vin_stays_ready_on_a_later_day(db: Database) {

@@ -272,6 +272,7 @@ async fn fetch_events(
         after: after_sequence,
         page_size: page_size as i32,
         kind_prefix: context.request.field("kind").to_owned(),
+        ..Default::default()
     };
     context.gateway.call(&query).await
 }

@@ -31,6 +31,11 @@ impl Service {
             .collect())
     }
 
+    /// Reads past the cache, so that all replicas agree.
+    pub(crate) async fn count_confirmed_publications(&self) -> Result<u64, Error> {
+        Ok(self.store.count_confirmed_publications().await?)
+    }
+
     /// Markets, sorted by code.
     pub(crate) async fn list_markets(
         &self,

@@ -65,6 +65,16 @@ impl Store {
         Ok(rows.into_iter().map(Publication::from).collect())
     }
 
+    /// Counts the publications that two editors have signed.
+    pub(crate) async fn count_confirmed_publications(&self) -> Result<u64, storage::Error> {
+        const SQL: &str = "select count(*) from publications where confirmed_by <> ''";
+
+        let count: i64 = on!(&self.db, |pool| sqlx::query_scalar(SQL)
+            .fetch_one(pool)
+            .await)?;
+        Ok(count.unsigned_abs())
+    }
+
     /// Counts proposals and confirmations. A publication changes in no other way.
     pub(crate) async fn count_signatures(&self) -> Result<usize, storage::Error> {
         const SQL: &str = "select count(*) + count(nullif(confirmed_by, '')) from publications";

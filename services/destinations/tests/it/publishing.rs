@@ -137,7 +137,19 @@ async fn pack_takes_effect_after_two_signatures_and_the_notice_period(database: 
         "one signature changes nothing"
     );
 
+    let count_publications = async || {
+        let request = pb::ListMarketsRequest {
+            count_publications: true,
+            skip_words: true,
+            ..Default::default()
+        };
+        let page = env.client().list_markets(env.as_exporter(request)).await;
+        page.unwrap().into_inner().confirmed_publications
+    };
+    assert_eq!(count_publications().await, Some(0));
+
     let confirmed = publish_as(&env, "bo", request).await.unwrap();
+    assert_eq!(count_publications().await, Some(1));
     assert_eq!(
         (confirmed.state(), confirmed.confirmed_by.as_str()),
         (pb::PublicationState::Scheduled, "bo")

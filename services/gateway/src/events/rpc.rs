@@ -36,12 +36,19 @@ impl Events for EventHandlers {
         let query = wire::parse_list_request(request.into_inner())?;
 
         self.log.ensure_log_has_past_events(&caller.tenant).await?;
-        let page = self
+        let (page, next_sha256) = self
             .log
-            .list_events(&caller, query.after, &query.kind_prefix, query.limit)
+            .list_events(
+                &caller,
+                query.after,
+                &query.after_sha256,
+                &query.kind_prefix,
+                query.limit,
+            )
             .await?;
         Ok(Response::new(wire::encode_page(
             page,
+            next_sha256,
             may_see_vins(&caller),
         )))
     }
@@ -75,8 +82,14 @@ impl Events for EventHandlers {
                 let mut new_events = log.subscribe_to_new_events();
                 while !sender.is_closed() {
                     new_events.mark_unchanged();
-                    let page = match log
-                        .list_events(&caller, query.after, &query.kind_prefix, query.limit)
+                    let (page, next_sha256) = match log
+                        .list_events(
+                            &caller,
+                            query.after,
+                            &query.after_sha256,
+                            &query.kind_prefix,
+                            query.limit,
+                        )
                         .await
                     {
                         Ok(page) => page,
@@ -86,7 +99,7 @@ impl Events for EventHandlers {
                         }
                     };
 
-                    query.after = page.next_after;
+                    (query.after, query.after_sha256) = (page.next_after, next_sha256);
                     for event in page.events {
                         let event = wire::encode_event(event, sees_vins);
                         if sender.send(Ok(event)).await.is_err() {

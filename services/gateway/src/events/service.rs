@@ -148,23 +148,40 @@ impl EventLog {
         });
     }
 
-    /// Returns one page of the events that the caller may read.
+    /// Returns one page of the events that the caller may read, and the hash of the event with which the next page is asked for.
     pub(crate) async fn list_events(
         &self,
         caller: &Caller,
         after: u64,
+        after_sha256: &str,
         kind_prefix: &str,
         limit: u32,
-    ) -> Result<EventPage, Error> {
-        self.store
-            .list_events(
-                &caller.tenant,
-                &event_reader_for(caller),
-                after,
-                kind_prefix,
-                limit,
-            )
-            .await
+    ) -> Result<(EventPage, String), Error> {
+        let tenant = &caller.tenant;
+        let page = self
+            .store
+            .list_events(tenant, &event_reader_for(caller), after, kind_prefix, limit)
+            .await?;
+        let read_hash =
+            async |sequence| {
+                let stored = self.store.read_event_hash(tenant, sequence).await?;
+                Ok::<_, Error>(stored.or_else(|| {
+                    (sequence == page.anchor.sequence).then(|| page.anchor.sha256.clone())
+                }))
+            };
+
+        let next_sha256 = read_hash(page.next_after).await?;
+        if after > 0 && !after_sha256.is_empty() {
+            let stored = if after == page.next_after {
+                next_sha256.clone()
+            } else {
+                read_hash(after).await?
+            };
+            if stored.is_some_and(|stored| stored != after_sha256) {
+                return Err(Error::CursorOfOtherLog { after });
+            }
+        }
+        Ok((page, next_sha256.unwrap_or_default()))
     }
 
     /// Signals new events of this process. Readers also poll each second for events of other replicas.

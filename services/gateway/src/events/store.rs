@@ -71,6 +71,8 @@ pub(crate) struct EventPage {
     pub(crate) anchor: ChainHead,
 }
 
+const READ_HASH: &str = "select sha256 from events where tenant_id = $1 and sequence = $2";
+
 /// The tables of the event log, of webhooks and of the broker. An event commits together with its deliveries.
 #[derive(Clone)]
 pub(crate) struct EventStore {
@@ -263,6 +265,19 @@ impl EventStore {
         })
     }
 
+    /// `None` if the log has no event with this number.
+    pub(crate) async fn read_event_hash(
+        &self,
+        tenant: &Tenant,
+        sequence: u64,
+    ) -> Result<Option<String>, Error> {
+        Ok(on!(&self.db, |pool| sqlx::query_scalar(READ_HASH)
+            .bind(tenant.as_str())
+            .bind(sequence as i64)
+            .fetch_optional(pool)
+            .await)?)
+    }
+
     /// Returns the newest deleted event. If none was deleted, its hash is the one that the first event names.
     pub(crate) async fn read_last_pruned_event(&self, tenant: &Tenant) -> Result<ChainHead, Error> {
         const SQL: &str =
@@ -288,7 +303,6 @@ impl EventStore {
         policy: RetentionPolicy,
     ) -> Result<u64, Error> {
         const ANCHOR: &str = "select anchor_sequence from event_logs where tenant_id = $1";
-        const HASH: &str = "select sha256 from events where tenant_id = $1 and sequence = $2";
         const MOVE_ANCHOR: &str =
             "update event_logs set anchor_sequence = $2, anchor_sha256 = $3 where tenant_id = $1";
         const DELETE: &str = "delete from events where tenant_id = $1 and sequence <= $2";
@@ -306,7 +320,7 @@ impl EventStore {
                 return Ok(0);
             }
 
-            let sha256: String = on!(&mut *tx, |connection| sqlx::query_scalar(HASH)
+            let sha256: String = on!(&mut *tx, |connection| sqlx::query_scalar(READ_HASH)
                 .bind(tenant.as_str())
                 .bind(delete_through)
                 .fetch_one(&mut **connection)

@@ -12,12 +12,15 @@ use crate::events::domain::Event;
 use crate::events::store::EventPage;
 
 const MAX_KIND_PREFIX_CHARS: usize = 100;
+const SHA256_CHARS: usize = 64;
 const DEFAULT_PAGE_SIZE: u32 = 100;
 const MAX_PAGE_SIZE: u32 = 1_000;
 
 /// A request for a page of the log.
 pub(crate) struct EventQuery {
     pub(crate) after: u64,
+    /// The hash that the reader has of the event `after`; empty if it sent none.
+    pub(crate) after_sha256: String,
     pub(crate) limit: u32,
     pub(crate) kind_prefix: String,
 }
@@ -34,10 +37,13 @@ pub(crate) fn parse_list_request(request: pb::ListEventsRequest) -> Result<Event
     });
     let kind_prefix =
         violations.optional_text("kind_prefix", &request.kind_prefix, MAX_KIND_PREFIX_CHARS);
+    let after_sha256 =
+        violations.optional_text("after_sha256", &request.after_sha256, SHA256_CHARS);
     violations.finish()?;
 
     Ok(EventQuery {
         after: request.after,
+        after_sha256: after_sha256.to_ascii_lowercase(),
         limit: PageToken::clamp_size(size, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE),
         kind_prefix,
     })
@@ -46,12 +52,17 @@ pub(crate) fn parse_list_request(request: pb::ListEventsRequest) -> Result<Event
 pub(crate) fn parse_watch_request(request: pb::WatchEventsRequest) -> Result<EventQuery, Invalid> {
     parse_list_request(pb::ListEventsRequest {
         after: request.after,
+        after_sha256: request.after_sha256,
         page_size: 256,
         kind_prefix: request.kind_prefix,
     })
 }
 
-pub(crate) fn encode_page(page: EventPage, caller_may_see_vins: bool) -> pb::ListEventsResponse {
+pub(crate) fn encode_page(
+    page: EventPage,
+    next_after_sha256: String,
+    caller_may_see_vins: bool,
+) -> pb::ListEventsResponse {
     let events = page
         .events
         .into_iter()
@@ -59,6 +70,7 @@ pub(crate) fn encode_page(page: EventPage, caller_may_see_vins: bool) -> pb::Lis
     pb::ListEventsResponse {
         events: events.collect(),
         next_after: page.next_after,
+        next_after_sha256,
         more: page.has_more,
         anchor_sequence: page.anchor.sequence,
         anchor_sha256: page.anchor.sha256,

@@ -24,6 +24,7 @@ tongguan_testkit::on_every_database! {
     tenants_have_separate_event_logs,
     invalid_list_events_request_reports_every_invalid_field,
     cursor_beyond_the_newest_event_is_out_of_range,
+    cursor_with_the_hash_of_another_event_is_out_of_range,
 }
 
 /// The fixed time of every gateway under test: noon, in seconds since 1970.
@@ -303,6 +304,7 @@ async fn watch_streams_new_events_of_the_requested_kinds(database: Database) {
     let request = pb::WatchEventsRequest {
         after: 0,
         kind_prefix: "case.".into(),
+        ..Default::default()
     };
     let mut events = events_client(&env)
         .watch_events(request_with_scopes(&env, &["gateway.read"], request))
@@ -367,6 +369,36 @@ async fn tenants_have_separate_event_logs(database: Database) {
         acmes,
         "and acme's log is as it was"
     );
+}
+
+async fn cursor_with_the_hash_of_another_event_is_out_of_range(database: Database) {
+    let streams = FakeStreams::default();
+    streams.push_case_event("OPENED");
+    streams.push_case_event("SUBMITTED");
+    let env = test_env_on(streams.peers_with_events(9), database, &Tasks::new()).await;
+    wait_for_events(&env, 2).await;
+    let page = list_events(&env, &env.token(&["gateway.read"]), 0).await;
+    let [first, second] = [0, 1].map(|index| page.events[index].sha256.as_str());
+
+    // The cursor of a filtered page passes events that its reader has never seen.
+    let (_, filtered) = env.json("GET", "/v1/events?kindPrefix=vehicle.", "").await;
+    assert_eq!(filtered["nextAfterSha256"], second);
+
+    for (after, sha256, expected) in [
+        (1, first, 200),
+        (2, second, 200),
+        (1, second, 400),
+        (2, first, 400),
+    ] {
+        let (code, answer) = env
+            .json(
+                "GET",
+                &format!("/v1/events?after={after}&afterSha256={sha256}"),
+                "",
+            )
+            .await;
+        assert_eq!(code, expected, "{answer}");
+    }
 }
 
 async fn cursor_beyond_the_newest_event_is_out_of_range(database: Database) {

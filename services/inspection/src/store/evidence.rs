@@ -223,3 +223,13 @@ pub(super) async fn insert_evidence_uses(
     }
     Ok(())
 }
+
+/// The SHA-256 of the evidence of all tenants.
+pub(crate) async fn list_evidence_digests(
+    database: &tongguan_storage::Database,
+) -> tongguan_storage::Result<Vec<String>> {
+    const READ: &str = "select distinct sha256 from evidence";
+    on!(database, |pool| sqlx::query_scalar(READ)
+        .fetch_all(pool)
+        .await)
+}

@@ -9,6 +9,7 @@ use tongguan_runtime::lost_data::keys::find_lost_keys;
 use tongguan_vocabulary::Clock;
 
 use super::{CommandError, named_or_all_roles, output};
+use crate::backup::missing_evidence;
 use crate::{Role, Settings, backup};
 
 #[derive(Debug, Args)]
@@ -27,7 +28,13 @@ impl BackupArgs {
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
         let roles = named_or_all_roles(self.roles);
         let made_at = Clock::system().now().format(&Rfc3339)?;
+        let evidence = missing_evidence::list_expected(&settings, &roles).await;
         let manifest = backup::create_backup(&settings, &roles, &self.folder, &made_at).await?;
+
+        missing_evidence::write_list(&self.folder, &manifest, evidence)?;
+        if let Some(warning) = missing_evidence::read_warning(&self.folder) {
+            output::print_notice(&warning);
+        }
 
         for &role in &roles {
             if let Some(database) = connect_to_existing_database(&settings, role).await {

@@ -1,5 +1,7 @@
 //! `tongguan restore`: restores a backup into empty databases, and checks them.
 
+mod external;
+
 use std::collections::HashSet;
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
@@ -8,15 +10,16 @@ use clap::Args;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tongguan_clearance::restored::{
-    ask_for_next_numbers, check_all_cars_again, continue_with_new_log_key, resume_issuing,
-    set_log_in_doubt, suspend_issuing,
+    ask_for_next_numbers, check_all_cars_again, continue_with_new_log_key, lift_hold_after_loss,
+    needs_preparation_after_loss, record_preparation_after_loss, resume_issuing, set_log_in_doubt,
+    suspend_issuing,
 };
 use tongguan_language::Language;
 use tongguan_runtime::Installation as _;
 use tongguan_runtime::cli::LanguageArgs;
 use tongguan_runtime::format_error_chain;
 use tongguan_runtime::lost_data::{MANUAL, marker};
-use tongguan_storage::{Database, losses};
+use tongguan_storage::{Database, losses, process_mark};
 use tongguan_vocabulary::{Clock, is_from_future};
 
 use super::verify::age_in_words;
@@ -31,7 +34,7 @@ use crate::{Role, Settings, backup};
 #[derive(Debug, Args)]
 pub(super) struct RestoreArgs {
     /// Folder of the backup.
-    #[arg(required_unless_present_any = ["original_is_stopped", "acknowledge_loss"])]
+    #[arg(group = "source", required_unless_present_any = ["original_is_stopped", "acknowledge_loss", "external"])]
     folder: Option<PathBuf>,
     /// Confirm that the original installation is stopped, so that this copy may issue certificates.
     ///
@@ -42,7 +45,7 @@ pub(super) struct RestoreArgs {
     #[arg(long, requires = "folder")]
     check: bool,
     /// Service to restore beside the others; repeat the option for several. By default, all that the backup has.
-    #[arg(long = "service", value_name = "SERVICE", requires = "folder")]
+    #[arg(long = "service", value_name = "SERVICE", requires = "source")]
     roles: Vec<Role>,
     /// Restore everything but the damaged files, and name these. A damaged database is never left out.
     #[arg(long, requires = "folder", conflicts_with = "check")]
@@ -50,6 +53,16 @@ pub(super) struct RestoreArgs {
     /// Confirm that you have entered again what was lost. This ends the warnings, and old backups expire again.
     #[arg(long, conflicts_with = "folder")]
     acknowledge_loss: bool,
+    /// Record that you have restored the databases with your own tools, such as a snapshot or a point-in-time recovery.
+    ///
+    /// Stop the services first. Clearance then gives no good verdict until --acknowledge-loss.
+    #[arg(
+        long,
+        group = "source",
+        requires = "original_is_stopped",
+        conflicts_with = "acknowledge_loss"
+    )]
+    external: bool,
     #[command(flatten)]
     language_args: LanguageArgs,
 }
@@ -59,6 +72,9 @@ impl RestoreArgs {
     /// copy to issue certificates.
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
         let language = self.language_args.language();
+        if self.external {
+            return Box::pin(external::record_restore(&settings, self.roles, language)).await;
+        }
         let Some(folder) = &self.folder else {
             if self.original_is_stopped {
                 allow_issuing(&settings, language).await?;
@@ -70,6 +86,9 @@ impl RestoreArgs {
         };
 
         let manifest = self.select_files(&settings, folder, language)?;
+        if let Some(warning) = backup::missing_evidence::read_warning(folder) {
+            output::print_notice(&warning);
+        }
         if self.check {
             return Ok(());
         }
@@ -87,20 +106,22 @@ impl RestoreArgs {
             language,
         )?;
         if has_clearance {
-            Box::pin(self.prepare_clearance(&settings, restore, &manifest.made_at, language))
-                .await?;
+            let database = Box::pin(prepare_clearance(
+                &settings,
+                Some(restore),
+                &manifest.made_at,
+                language,
+            ))
+            .await?;
+            if self.original_is_stopped {
+                resume_issuing(&database).await?;
+            }
         } else {
             restore.finish()?;
         }
 
         output::print_line(text!(language, "cli-restore-done"));
-        output::print_line(&text!(language, "cli-restore-enter-again", manual = MANUAL));
-        for role in roles {
-            output::print_line(&format!(
-                "  {role}: {}",
-                describe_lost_entries(role, language)
-            ));
-        }
+        print_entries_to_repeat(&roles, language);
         if has_clearance && !self.original_is_stopped {
             output::print_line(text!(language, "cli-restore-held-back"));
         }
@@ -187,48 +208,55 @@ impl RestoreArgs {
         ));
         Ok(manifest)
     }
+}
 
-    /// Checks the transparency log, finishes the restore, and allows or forbids the copy to issue certificates.
-    async fn prepare_clearance(
-        &self,
-        settings: &Settings,
-        restore: UnfinishedRestore,
-        backup_time: &str,
-        language: Language,
-    ) -> Result<(), CommandError> {
-        // Set this before the checks, because the operator may start the copy although one of them fails.
-        let now = Clock::system().now();
-        let database = open_existing_database(settings, Role::Clearance).await?;
-        suspend_issuing(&database, now).await?;
-        print_next_numbers(&database, now, language).await?;
+/// Checks the transparency log, finishes the restore of a backup, and separates new certificates from lost ones.
+/// Returns the database, which issues nothing until `resume_issuing`.
+async fn prepare_clearance(
+    settings: &Settings,
+    restore: Option<UnfinishedRestore>,
+    backup_time: &str,
+    language: Language,
+) -> Result<Database, CommandError> {
+    // Set this before the checks, because the operator may start the copy although one of them fails.
+    let now = Clock::system().now();
+    let database = open_existing_database(settings, Role::Clearance).await?;
+    suspend_issuing(&database, now).await?;
+    print_next_numbers(&database, now, language).await?;
 
-        let findings = super::log::check_clearance_database(settings).await?;
-        output::print_line(&text!(
-            language,
-            "cli-restore-log-checked",
-            entries = findings.entries.to_string(),
-            certificates = findings.certificates.to_string(),
-            bundles = findings.trust_bundles.to_string()
+    let findings = super::log::check_clearance_database(settings).await?;
+    output::print_line(&text!(
+        language,
+        "cli-restore-log-checked",
+        entries = findings.entries.to_string(),
+        certificates = findings.certificates.to_string(),
+        bundles = findings.trust_bundles.to_string()
+    ));
+    refuse_faults(&findings.faults, language)?;
+
+    // Without a witness, nobody knows which certificates were issued after the backup, so new ones must not reuse their
+    // status entries or continue their log. If this command is cut off before it has replaced the key, the start does it.
+    let needs_new_log_key =
+        findings.trust_bundles > 0 && settings.clearance.service.witnesses.is_empty();
+    set_log_in_doubt(&database, needs_new_log_key).await?;
+    restore.map_or(Ok(()), UnfinishedRestore::finish)?;
+    if needs_new_log_key {
+        let result = start_new_status_list_and_log_key(settings, backup_time, now, language).await;
+        set_log_in_doubt(&database, false).await?;
+        result?;
+    }
+
+    record_preparation_after_loss(&database).await?;
+    Ok(database)
+}
+
+fn print_entries_to_repeat(roles: &[Role], language: Language) {
+    output::print_line(&text!(language, "cli-restore-enter-again", manual = MANUAL));
+    for &role in roles {
+        output::print_line(&format!(
+            "  {role}: {}",
+            describe_lost_entries(role, language)
         ));
-        refuse_faults(&findings.faults, language)?;
-
-        // Without a witness, nobody knows which certificates were issued after the backup, so new ones must not reuse their
-        // status entries or continue their log. If this command is cut off before it has replaced the key, the start does it.
-        let needs_new_log_key =
-            findings.trust_bundles > 0 && settings.clearance.service.witnesses.is_empty();
-        set_log_in_doubt(&database, needs_new_log_key).await?;
-        restore.finish()?;
-        if needs_new_log_key {
-            let result =
-                start_new_status_list_and_log_key(settings, backup_time, now, language).await;
-            set_log_in_doubt(&database, false).await?;
-            result?;
-        }
-
-        if self.original_is_stopped {
-            resume_issuing(&database).await?;
-        }
-        Ok(())
     }
 }
 
@@ -309,6 +337,7 @@ async fn adopt_database(
     let database = backup::open_and_migrate(settings, role).await?;
     marker::record_loss_if_ahead(settings, role, &database, clock.now()).await?;
     marker::advance(settings, role, &database).await;
+    process_mark::settle_losses(&database).await?;
     Ok(())
 }
 
@@ -332,18 +361,36 @@ async fn print_next_numbers(
     Ok(())
 }
 
-/// Ends the report of losses in the databases that this configuration reaches.
-async fn acknowledge_losses(settings: &Settings, language: Language) -> Result<(), CommandError> {
+/// The roles whose databases this configuration reaches. Without any, the first one's error says where to run the command.
+fn list_reachable_roles(settings: &Settings) -> Vec<Role> {
     let mut roles = Role::ALL.to_vec();
     roles.retain(|role| settings.existing_database(*role).is_ok());
+    named_or_all_roles(roles)
+}
 
-    // Without any database, the first one's error says where to run the command.
-    let mut count = 0;
-    for role in named_or_all_roles(roles) {
+/// Ends the report of losses in the databases that this configuration reaches.
+async fn acknowledge_losses(settings: &Settings, language: Language) -> Result<(), CommandError> {
+    let mut databases = Vec::new();
+    for role in list_reachable_roles(settings) {
         let database = open_existing_database(settings, role).await?;
-        let acknowledged = losses::acknowledge(&database).await?;
-        if role == Role::Clearance && acknowledged > 0 {
-            check_all_cars_again(&database).await?;
+        if role == Role::Clearance && needs_preparation_after_loss(&database).await? {
+            return Err(CommandError::Input(text!(
+                language,
+                "cli-restore-external-first",
+                manual = MANUAL
+            )));
+        }
+        databases.push((role, database));
+    }
+
+    let mut count = 0;
+    for (role, database) in &databases {
+        let mut acknowledged = losses::acknowledge(database).await?;
+        if *role == Role::Clearance {
+            acknowledged += u64::from(lift_hold_after_loss(database).await?);
+            if acknowledged > 0 {
+                check_all_cars_again(database).await?;
+            }
         }
         count += acknowledged;
     }
@@ -424,6 +471,7 @@ mod tests {
             roles: Vec::new(),
             skip_damaged: false,
             acknowledge_loss: false,
+            external: false,
             language_args: LanguageArgs::default(),
         };
         let result = Box::pin(restore.run(into)).await;

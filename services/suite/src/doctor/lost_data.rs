@@ -92,6 +92,18 @@ async fn describe_losses(
         }
     }
 
+    if let Some((_, database)) = databases.iter().find(|(role, _)| *role == Role::Clearance)
+        && tongguan_clearance::restored::needs_preparation_after_loss(database)
+            .await
+            .unwrap_or_default()
+    {
+        messages.push(text!(
+            language,
+            "cli-restore-external-first",
+            manual = MANUAL
+        ));
+    }
+
     let losses = list_losses(databases).await.unwrap_or_default();
     if databases.iter().any(|(role, _)| *role == Role::Inspection) {
         messages.extend(describe_missing_evidence(

@@ -8,6 +8,7 @@ use tongguan_storage::{
     execute, on,
 };
 use tongguan_vocabulary::{StreamCursor, Tenant, Vin};
+use uuid::Uuid;
 
 use super::case_keys::key_columns;
 use super::claim::CaseClaim;
@@ -20,7 +21,54 @@ use crate::failpoints::{transaction, with_fail_points};
 /// Prefix of the market name under which the digest of its rule pack is stored as a position.
 const PACK_FEED_PREFIX: &str = "pack/";
 
+/// The feed under which the watcher of the rule packs confirms. Its position is the number of confirmed publications.
+pub(crate) const RULES_FEED: &str = "rules";
+/// Begins the owner of each lease whose follower confirms. Those of version 0.6.0 do not.
+pub(crate) const CONFIRMING_OWNER: &str = "confirming/";
+
+/// How often a follower has confirmed that it missed nothing.
+#[derive(sqlx::FromRow)]
+pub(crate) struct Confirmations {
+    pub(crate) tenant_id: String,
+    pub(crate) feed: String,
+    pub(crate) confirmations: i64,
+}
+
 impl WorkQueue {
+    /// Confirms that a follower has stored every event of its open stream.
+    pub(crate) async fn confirm_stream(
+        &self,
+        tenant: &Tenant,
+        feed: PeerEventStream,
+    ) -> Result<()> {
+        const CONFIRM: &str = "update followed set confirmations = confirmations + 1 where tenant_id = $1 and feed = $2";
+        execute!(&self.db, |pool| sqlx::query(CONFIRM)
+            .bind(tenant.as_str())
+            .bind(feed.name())
+            .execute(pool))
+        .map(drop)
+    }
+
+    /// The confirmations of the followers of all tenants, and of the watcher of the rule packs.
+    pub(crate) async fn list_confirmations(&self) -> Result<Vec<Confirmations>> {
+        const READ: &str =
+            "select tenant_id, feed, confirmations from followed where feed not like 'pack/%'";
+        on!(&self.db, |pool| sqlx::query_as(READ).fetch_all(pool).await)
+    }
+
+    /// The number of confirmed publications of rule packs that was last seen.
+    pub(crate) async fn read_publication_count(&self) -> Result<u64> {
+        const READ: &str = "select position from followed where tenant_id = $1 and feed = $2";
+        let count: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(ISSUER)
+            .bind(RULES_FEED)
+            .fetch_optional(pool)
+            .await)?;
+        Ok(count
+            .and_then(|count| count.parse().ok())
+            .unwrap_or_default())
+    }
+
     /// The database, for leases.
     pub(crate) fn database(&self) -> &Database {
         &self.db
@@ -92,6 +140,7 @@ impl WorkQueue {
         lease: &Lease,
         tenants: &[Tenant],
         packs: &[(&str, &str)],
+        publication_count: u64,
         affected: &[AffectedCases],
     ) -> Result<Option<u64>> {
         transaction!("packs", self.db, storage::Error, |tx| {
@@ -103,6 +152,7 @@ impl WorkQueue {
             for tenant in tenants {
                 marked += mark_for_reevaluation(tx, tenant, affected).await?;
             }
+            save_resume_token(tx, ISSUER, RULES_FEED, &publication_count.to_string(), "").await?;
             for (market, digest) in packs {
                 save_resume_token(
                     tx,
@@ -156,6 +206,18 @@ impl WorkQueue {
 }
 
 impl CaseStore {
+    /// True if something about the car has changed that the worker has not judged yet.
+    pub(crate) async fn awaits_reevaluation(&self, tenant: &Tenant, id: Uuid) -> Result<bool> {
+        const READ: &str =
+            "select asked from case_work where tenant_id = $1 and case_id = $2 and asked > looked";
+        let mark: Option<i64> = on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(tenant.as_str())
+            .bind(id)
+            .fetch_optional(pool)
+            .await)?;
+        Ok(mark.is_some())
+    }
+
     /// Like [`mark_for_reevaluation`], in a transaction of its own.
     pub(crate) async fn mark_cars_for_reevaluation(
         &self,
@@ -197,7 +259,8 @@ async fn save_resume_token(
     const SAVE: &str = "
         insert into followed (tenant_id, feed, position, last_event)
         values ($1, $2, $3, $4)
-        on conflict (tenant_id, feed) do update set position = excluded.position, last_event = excluded.last_event";
+        on conflict (tenant_id, feed) do update
+        set position = excluded.position, last_event = excluded.last_event, confirmations = followed.confirmations + 1";
     execute!(&mut *tx, |connection| sqlx::query(SAVE)
         .bind(owner)
         .bind(feed)

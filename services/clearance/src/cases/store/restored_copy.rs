@@ -1,4 +1,5 @@
-//! The hold on a restored copy. While its original may still run, both would use the same certificates and numbers.
+//! The holds on a restored database. While the original of a copy may still run, both would use the same certificates and
+//! numbers. A database that went back in time by other tools lacks uses and revocations, until the operator has entered them.
 
 use time::OffsetDateTime;
 use tongguan_storage::{self as storage, Database, Result, Tx, execute, on};
@@ -9,6 +10,8 @@ use crate::cases::domain::peer_events::AffectedCases;
 use crate::error::Error;
 
 const HOLD: &str = "held_back_since";
+const LOSS_HOLD: &str = "held_after_loss";
+const LOSS_UNPREPARED: &str = "loss_unprepared";
 const LOG_IN_DOUBT: &str = "log_in_doubt";
 
 pub(crate) const READ_COUNTER: &str =
@@ -29,14 +32,61 @@ pub async fn is_issuing_suspended(database: &Database) -> Result<bool> {
     has_flag(database, HOLD).await
 }
 
+/// Holds back every good verdict, status list, certificate and use, because the database went back in time.
+pub async fn hold_after_loss(database: &Database) -> Result<()> {
+    set_counter(database, ISSUER, LOSS_UNPREPARED, 1).await?;
+    set_counter(database, ISSUER, LOSS_HOLD, 1).await
+}
+
+/// Stores that new certificates can no longer be mixed up with lost ones.
+pub async fn record_preparation_after_loss(database: &Database) -> Result<()> {
+    clear_counter(database, ISSUER, LOSS_UNPREPARED)
+        .await
+        .map(drop)
+}
+
+/// True from [`hold_after_loss`] until [`record_preparation_after_loss`].
+pub async fn needs_preparation_after_loss(database: &Database) -> Result<bool> {
+    has_flag(database, LOSS_UNPREPARED).await
+}
+
+/// True from [`hold_after_loss`] until [`lift_hold_after_loss`].
+pub(crate) async fn is_held_after_loss(database: &Database) -> Result<bool> {
+    has_flag(database, LOSS_HOLD).await
+}
+
+/// Ends that hold. Returns false if there was none.
+pub async fn lift_hold_after_loss(database: &Database) -> Result<bool> {
+    clear_counter(database, ISSUER, LOSS_HOLD).await
+}
+
 /// Every transaction that uses up a certificate, a number or a revision calls this.
 pub(crate) async fn ensure_released(tx: &mut Tx) -> Result<(), Error> {
-    let since: Option<i64> = on!(&mut *tx, |connection| sqlx::query_scalar(READ_COUNTER)
+    const READ: &str = "select name from counters where tenant_id = $1 and name in ($2, $3)";
+    let holds: Vec<String> = on!(&mut *tx, |connection| sqlx::query_scalar(READ)
         .bind(ISSUER)
         .bind(HOLD)
-        .fetch_optional(&mut **connection)
+        .bind(LOSS_HOLD)
+        .fetch_all(&mut **connection)
         .await)?;
-    since.map_or(Ok(()), |_| Err(Error::RestoredCopy))
+
+    if holds.iter().any(|hold| hold == LOSS_HOLD) {
+        Err(Error::HeldAfterLoss)
+    } else if holds.is_empty() {
+        Ok(())
+    } else {
+        Err(Error::RestoredCopy)
+    }
+}
+
+/// The error of the hold that keeps certificates from being issued, if there is one.
+pub(crate) async fn find_hold(database: &Database) -> Result<Option<Error>> {
+    if is_held_after_loss(database).await? {
+        return Ok(Some(Error::HeldAfterLoss));
+    }
+    Ok(is_issuing_suspended(database)
+        .await?
+        .then_some(Error::RestoredCopy))
 }
 
 /// Stores whether the log's key may have signed entries that this database lacks.

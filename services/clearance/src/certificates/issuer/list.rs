@@ -73,6 +73,7 @@ impl Issuer {
         now: OffsetDateTime,
     ) -> Result<Option<Arc<SignedStatusList>>, Error> {
         self.ensure_signing_not_blocked()?;
+        self.knowledge.ensure_not_held()?;
 
         let last = self.store.last_status_index().await?.unwrap_or(0);
         let number = if name.is_empty() {
@@ -88,7 +89,17 @@ impl Issuer {
             }
         };
 
-        let list = self.build_status_list(number, now).await?;
+        let mut list = self.build_status_list(number, now).await?;
+        if self.knowledge.is_too_old() {
+            // A theft may be missing, so no list becomes younger. A changed one still proves its revocations.
+            if let Some(last) = self
+                .lists
+                .find_cached_list_with_same_content(number, &list, now)
+            {
+                return Ok(Some(last));
+            }
+            list = self.build_status_list_with_ttl(number, now, 1).await?;
+        }
         self.sign_status_list(number, list, now).await.map(Some)
     }
 
@@ -148,10 +159,12 @@ impl Issuer {
         };
 
         *last_attempt = None;
+        let lifetime =
+            OffsetDateTime::from(list.fresh_until()) - OffsetDateTime::from(list.issued_at());
         let published = Arc::new(SignedStatusList {
             token,
             list,
-            ttl: self.list_ttl,
+            ttl: lifetime.whole_seconds().unsigned_abs(),
             renewal: self.list_renewal,
             signed_at: now,
         });
@@ -189,8 +202,18 @@ impl Issuer {
         number: u32,
         now: OffsetDateTime,
     ) -> Result<StatusList, Error> {
+        self.build_status_list_with_ttl(number, now, self.list_ttl)
+            .await
+    }
+
+    async fn build_status_list_with_ttl(
+        &self,
+        number: u32,
+        now: OffsetDateTime,
+        ttl: u64,
+    ) -> Result<StatusList, Error> {
         let name = self.list_names.name_of_list(number);
-        let mut list = StatusList::new(&name, self.list_size, now.into(), self.list_ttl)?;
+        let mut list = StatusList::new(&name, self.list_size, now.into(), ttl)?;
 
         let first = i64::from(number) * i64::from(self.list_size);
         let after = first + i64::from(self.list_size);

@@ -36,6 +36,7 @@ impl Verifications {
         } = request;
 
         self.issuer.ensure_signing_not_blocked()?;
+        self.issuer.knowledge.ensure_not_held()?;
 
         let verified = self.verify_abroad(caller, &presented, &seen).await;
         let reason = verified.report.reason;

@@ -28,6 +28,7 @@ impl CertifiedCar {
         ]
         .into_iter()
         .filter_map(|(holds, reason)| holds.then_some(reason))
+        .chain(self.distrust)
         .collect()
     }
 
@@ -95,6 +96,37 @@ impl Certificates {
             car.evidence = Some(evidence);
         }
         Ok(cars)
+    }
+
+    /// Notes for each judged car of one tenant whether its stored state may lack a theft or a ban.
+    pub(super) async fn add_trust_in_state(
+        &self,
+        tenant: &Tenant,
+        cars: &mut [CertifiedCar],
+    ) -> Result<(), Error> {
+        let knowledge = &self.issuer.knowledge;
+        let (is_held, has_loss) = {
+            let state = knowledge.read();
+            (state.is_held, state.has_loss)
+        };
+
+        for car in cars {
+            // Only a car that could not be judged afresh depends on what the worker has stored.
+            let is_outdated = car.outage.is_some()
+                && self.config.max_knowledge_age().is_some()
+                && (knowledge.is_too_old_for(tenant)
+                    || self
+                        .case_store
+                        .awaits_reevaluation(tenant, car.case.id)
+                        .await?);
+
+            car.distrust = if is_held || is_outdated {
+                Some(Reason::NotChecked)
+            } else {
+                has_loss.then_some(Reason::DataLost)
+            };
+        }
+        Ok(())
     }
 
     /// Adds the findings of one tenant's cars. They come from the evidence by which each car was

@@ -52,6 +52,8 @@ impl Certificates {
         let issued = self.get_certificate(caller, id).await?;
         let mut cars = self.read_cars_with_evidence(tenant, &[issued]).await?;
         let mut car = Box::pin(self.apply_and_store_standing(caller, cars.swap_remove(0))).await?;
+        self.add_trust_in_state(tenant, std::slice::from_mut(&mut car))
+            .await?;
         self.add_findings(tenant, std::slice::from_mut(&mut car))
             .await;
 

@@ -129,6 +129,7 @@ impl Verifications {
             .read_cars_with_evidence(tenant, certificates)
             .await?;
         service.apply_standings(tenant, &mut cars, now).await?;
+        service.add_trust_in_state(tenant, &mut cars).await?;
         service.add_findings(tenant, &mut cars).await;
         Ok(cars)
     }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use time::OffsetDateTime;
 use tongguan_access::Caller;
+use tongguan_border::Reason;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, day_in_china};
 use uuid::Uuid;
@@ -36,6 +37,8 @@ pub(crate) struct CertifiedCar {
     pub(crate) outage: Option<PeerError>,
     /// Empty until [`Certificates::add_findings`] has read them.
     pub(crate) findings: Vec<CarFinding>,
+    /// Why its stored state may be outdated. `None` until [`Certificates::add_trust_in_state`] has looked.
+    pub(crate) distrust: Option<Reason>,
     licence_used_for: String,
     judged: Option<JudgedCase>,
     standing: Standing,
@@ -55,6 +58,7 @@ impl CertifiedCar {
             current: None,
             outage: None,
             findings: Vec::new(),
+            distrust: None,
             licence_used_for: String::new(),
             judged: None,
             standing: Standing::Holds,

@@ -125,7 +125,14 @@ pub(crate) struct Verification {
 impl Verification {
     /// True if the database, the log or the registry could not be consulted.
     pub(crate) fn met_outage(&self) -> bool {
-        self.is_unreadable || self.alerts.contains(&CertificateAlert::TheftNotChecked)
+        self.is_unreadable
+            || self.is_unconfirmed()
+            || self.alerts.contains(&CertificateAlert::TheftNotChecked)
+    }
+
+    /// True if the stored state is too old or too incomplete for a good verdict.
+    pub(crate) fn is_unconfirmed(&self) -> bool {
+        self.remarks.contains(&BorderReason::NotChecked)
     }
 
     /// Refuses a test certificate, and one that may be a test, for a caller who asked for that.

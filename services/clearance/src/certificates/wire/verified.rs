@@ -10,7 +10,7 @@ use tongguan_border::wire::{
 use tongguan_border::{BorderFacts, NextCall, ShipDecision, decide_at_border, list_facts_of_lines};
 use tongguan_cars::evidence::encode_findings;
 use tongguan_certificate::verify::Outcome as CheckOutcome;
-use tongguan_certificate::{Condition, Report, SeenOnCar, Side, Verdict};
+use tongguan_certificate::{Condition, Reason, Report, SeenOnCar, Side, Verdict};
 use tongguan_meters::count_answer;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
@@ -213,6 +213,15 @@ fn summarise_verification(verified: &Verification) -> VerificationOutcome {
         };
         outcome.verdict = verdict;
         outcome.findings.insert(0, finding.to_owned());
+    }
+
+    if verified.is_unconfirmed()
+        && matches!(outcome.verdict, pb::Verdict::Valid | pb::Verdict::Exported)
+    {
+        outcome.verdict = pb::Verdict::CouldNotCheck;
+        outcome
+            .findings
+            .insert(0, Reason::StatusUnavailable.code().to_owned());
     }
 
     count_answer("verification", verified.met_outage());

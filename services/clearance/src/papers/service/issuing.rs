@@ -196,7 +196,7 @@ impl Papers {
         issue.new.print.buyer_ids = paper.latest.buyers();
 
         let outcome = match self.store.issue_print(&issue).await {
-            Err(Error::RestoredCopy) => return Ok(true),
+            Err(Error::RestoredCopy | Error::HeldAfterLoss) => return Ok(true),
             outcome => outcome?,
         };
         self.judge_signed_cars_again(caller, history).await;

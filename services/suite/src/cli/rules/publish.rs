@@ -219,6 +219,7 @@ impl PackPublisher {
             skip_words: true,
             latest: true,
             page_token: String::new(),
+            ..Default::default()
         };
         loop {
             let page = self
