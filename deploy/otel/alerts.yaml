@@ -216,6 +216,11 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "a replica of {{ $labels.service }} has another time than its database: synchronise the clocks"
+      - alert: LogLinesDropped
+        expr: max(delta(tongguan_log_dropped[15m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "a process drops log lines, because nobody reads its standard error"
       - alert: BackupOld
         expr: max(tongguan_backup_age_seconds) > 2 * 86400
         for: 5m

@@ -285,12 +285,19 @@ tests:
           - exp_labels: {severity: ticket, source: "CBR"}
             exp_annotations: {summary: "the exchange rates of CBR are more than 14 days old: `tongguan rates update` renews them, or says why it cannot"}
 
-  # After two hours a follower of clearance is stuck, and a replica's clock is three minutes ahead.
+  # After two hours a follower of clearance is stuck, a replica's clock is three minutes ahead, and the log's reader hangs.
   - interval: 1m
     input_series:
       - {series: 'tongguan_knowledge_age_seconds{service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '0x120 0+60x120'}
       - {series: 'tongguan_clock_offset_seconds{service="clearance",service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '0x120 180x120'}
+      - {series: 'tongguan_log_dropped{service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '0x120 0+500x120'}
     alert_rule_test:
+      - {alertname: LogLinesDropped, eval_time: 1h, exp_alerts: []}
+      - alertname: LogLinesDropped
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "a process drops log lines, because nobody reads its standard error"}
       - {alertname: KnowledgeOld, eval_time: 1h, exp_alerts: []}
       - alertname: KnowledgeOld
         eval_time: 3h

@@ -12,7 +12,11 @@ use tongguan_access::{Grant, Role as Actor};
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{self as pb, Verdict};
+use tongguan_certificate::{
+    Algorithm, PublicKey, StatusList, TrustBundle, Verdict as OfflineVerdict, VerifyOptions, verify,
+};
 use tongguan_rpc::Channel;
+use tongguan_vocabulary::Clock;
 use tonic::Status;
 
 use crate::cars::Callers;
@@ -77,6 +81,34 @@ impl Production {
         response
             .map(tonic::Response::into_inner)
             .unwrap_or_default()
+    }
+
+    async fn verify_offline(
+        &self,
+        car: &IssuedCertificate,
+        list: &pb::StatusList,
+    ) -> OfflineVerdict {
+        let trust = self
+            .clearance()
+            .get_trust_bundle(pb::GetTrustBundleRequest {})
+            .await
+            .unwrap()
+            .into_inner();
+        let root = PublicKey::new(Algorithm::Es256, &trust.root_key).unwrap();
+        let bundle = TrustBundle::open(&trust.bundle, &[root]).unwrap();
+
+        let list = StatusList::open(&list.token, &bundle).unwrap();
+        let options = VerifyOptions {
+            status: Some(&list),
+            ..VerifyOptions::default()
+        };
+        verify(
+            car.qr_text.as_bytes(),
+            &bundle,
+            &options,
+            Clock::system().now().into(),
+        )
+        .verdict
     }
 
     async fn wait_for_verdict(&self, car: &IssuedCertificate, verdict: Verdict) {
@@ -182,15 +214,14 @@ async fn stuck_follower_ends_good_verdicts_and_fresh_status_lists() {
         production.verify(&revoked).await.verdict(),
         Verdict::Revoked
     );
+    let list = production.read_status_list().await.unwrap();
     assert_eq!(
-        production
-            .read_status_list()
-            .await
-            .unwrap()
-            .time_to_live
-            .unwrap()
-            .seconds,
-        1
+        production.verify_offline(&car, &list).await,
+        OfflineVerdict::StaleStatus
+    );
+    assert_eq!(
+        production.verify_offline(&revoked, &list).await,
+        OfflineVerdict::Revoked
     );
 
     production
@@ -214,8 +245,17 @@ async fn recovery_to_an_earlier_time_holds_clearance_until_the_runbook_is_done()
     production.revoke(&revoked).await;
     let lost = production.certify_car(3).await;
 
+    // The copy has another address, and knows nothing of the last process.
+    production.deployment.replace(0);
     production.deployment.stop(0);
     production.switch_to(&earlier);
+    let url = earlier
+        .create_schema("unused", &earlier.host())
+        .await
+        .replace("unused", "clearance");
+    production
+        .deployment
+        .set_variable("TONGGUAN_CLEARANCE__DATABASE__URL", &url);
     production.deployment.replace(0);
 
     assert_eq!(
@@ -281,20 +321,33 @@ async fn standby_that_lacks_a_certificate_holds_the_running_services() {
         .primary
         .start_copy(&production.deployment.folder, "standby");
     production.certify_car(2).await;
+    // A loss of less than a second can escape.
+    production.primary.execute("select pg_sleep(2)").await;
 
     production.switch_to(&late_standby);
 
-    wait_until(async || {
-        let list = production.read_status_list().await;
-        list.is_err_and(|status| status.message().contains("has lost data"))
-    })
-    .await;
+    // Not even the first answers after the switch say yes.
+    loop {
+        assert_ne!(production.verify(&car).await.verdict(), Verdict::Valid);
+        if production
+            .read_status_list()
+            .await
+            .unwrap_err()
+            .message()
+            .contains("has lost data")
+        {
+            break;
+        }
+    }
     assert_eq!(
         production.verify(&car).await.verdict(),
         Verdict::CouldNotCheck
     );
-    let report = production.deployment.run_for_failure(&["doctor"]).unwrap();
-    assert!(report.contains("restore --external"), "{report}");
+    wait_until(async || {
+        let report = production.deployment.run_for_failure(&["doctor"]);
+        report.is_some_and(|report| report.contains("vouches for no certificate"))
+    })
+    .await;
     drop(late_standby);
     production.remove();
 }

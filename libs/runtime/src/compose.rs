@@ -13,12 +13,11 @@ use tongguan_vocabulary::{Clock, ClockAndIds, StorageErrorKind};
 
 use crate::issuers::{IssuerError, KeySetRefresher};
 use crate::lost_data::clock::observe_clock;
-use crate::lost_data::postgres_marker;
 use crate::lost_data::{Advice, marker};
 use crate::program_version::ensure_program_is_new_enough;
 use crate::service::PeerChannels;
 use crate::{Installation, Role, Service, StartContext, providers};
-use tongguan_storage::On;
+use tongguan_storage::process_mark::RememberedMark;
 
 /// The roles of a process, and the resources that they share.
 #[derive(Clone)]
@@ -29,6 +28,8 @@ pub struct Suite {
     pub access: Access,
     /// The databases of the roles built here.
     pub databases: Vec<(Role, Database)>,
+    /// The marks of this process in those databases.
+    pub(crate) marks: BTreeMap<Role, RememberedMark>,
     /// Background work.
     pub tasks: Tasks,
     /// Address of the bundled SIMULATED maintenance-record system, if it was started.
@@ -118,6 +119,7 @@ impl Suite {
             routes: Routes::new(services.map(|service| ((*service).to_owned(), gateway.clone()))),
             access,
             databases: Vec::new(),
+            marks: BTreeMap::new(),
             tasks: Tasks::new(),
             simulator: None,
         }
@@ -142,6 +144,7 @@ impl Suite {
         let access = build_token_verifier(settings, roles, token_clock, tasks)?;
         let mut channels = connect_to_peers(settings, roles)?;
         let mut databases = Vec::new();
+        let mut marks = BTreeMap::<Role, RememberedMark>::new();
         let mut simulator = None;
 
         for service in settings.select_services(roles) {
@@ -159,6 +162,7 @@ impl Suite {
             databases.push((role, database.clone()));
             let context = StartContext {
                 database,
+                mark: marks.entry(role).or_default().clone(),
                 access: &access,
                 clock_and_ids: clock_and_ids.clone(),
                 tasks,
@@ -177,6 +181,7 @@ impl Suite {
         Ok(Self {
             routes: Routes::new(routes),
             databases,
+            marks,
             access,
             tasks: tasks.clone(),
             simulator,
@@ -297,16 +302,6 @@ async fn open_database(
     ensure_program_is_new_enough(role, &database).await?;
 
     let now = clock.now();
-    // Replicas share a PostgreSQL database, so none of them repairs it: the operator's command does that once.
-    if matches!(database, On::Postgres(_))
-        && marker::is_ahead_of(settings, role, &database)
-            .await
-            .map_err(to_error)?
-    {
-        postgres_marker::record_loss(settings, role, &database, now)
-            .await
-            .map_err(to_error)?;
-    }
     let is_older_copy = marker::record_loss_if_ahead(settings, role, &database, now)
         .await
         .map_err(to_error)?;

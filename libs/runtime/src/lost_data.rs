@@ -77,6 +77,39 @@ pub async fn connect_to_existing_database(
         .ok()
 }
 
+/// Stores that a role has lost data. If clearance relies on that role, and this configuration reaches its database, it is told too.
+pub async fn record_loss(
+    settings: &dyn Installation,
+    role: Role,
+    database: &Database,
+    now: OffsetDateTime,
+) -> storage::Result<()> {
+    losses::record(database, role.name(), now).await?;
+
+    if Role::Clearance.dependencies().contains(&role)
+        && let Some(clearance) = connect_to_existing_database(settings, Role::Clearance).await
+    {
+        if let Err(error) = losses::record(&clearance, role.name(), now).await {
+            tracing::warn!(%error, %role, "clearance could not be told of a loss");
+        }
+        storage::close(&clearance).await;
+    }
+    Ok(())
+}
+
+/// Holds the role's service back, and records its loss.
+pub async fn hold_and_record_loss(
+    settings: &dyn Installation,
+    role: Role,
+    database: &Database,
+    now: OffsetDateTime,
+) -> storage::Result<()> {
+    if let Some(service) = settings.find_service(role) {
+        service.hold_after_loss(database).await?;
+    }
+    record_loss(settings, role, database, now).await
+}
+
 /// The services whose loss is not acknowledged, each with the time at which it was first noticed.
 pub async fn list_losses(
     databases: &[(Role, Database)],

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use time::OffsetDateTime;
 use tongguan_access::Access;
 use tongguan_rpc::{Channel, Failure, Tasks};
+use tongguan_storage::process_mark::RememberedMark;
 use tongguan_storage::seal::{KEY_BYTES, Sealer};
 use tongguan_storage::{self as storage, Database, Migrations};
 use tongguan_vocabulary::ClockAndIds;
@@ -115,6 +116,8 @@ pub trait Service: Send + Sync + 'static {
 pub struct StartContext<'a> {
     /// The service's own database.
     pub database: Database,
+    /// Shows at once that this database went back in time.
+    pub mark: RememberedMark,
     /// Checks and mints tokens.
     pub access: &'a Access,
     /// The time, and new ids.

@@ -258,7 +258,8 @@ impl StartedProcess {
             .databases
             .iter()
             .filter_map(|(role, database)| {
-                MarkKeeper::new(&watch.settings, *role, database, &watch.clock)
+                let mark = self.suite.marks.get(role)?.clone();
+                MarkKeeper::new(&watch.settings, *role, database, mark, &watch.clock)
             })
             .collect();
         let keeping =

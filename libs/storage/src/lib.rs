@@ -69,6 +69,7 @@ pub use instant::Instant;
 pub use migrate::{Migrations, has_schema, migrate};
 pub use packed::{Dictionary, Packed, Parts};
 pub use postgres_url::ServerVerification;
+pub use primary::count_opened_connections;
 pub use query_builder::{CHUNK, chunks, push_list};
 pub use reader::{Lookup, ReadWorker, Reader};
 pub use savepoint::{

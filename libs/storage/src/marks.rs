@@ -14,6 +14,8 @@ pub enum Mark {
     ErasedPagesInLog,
     /// When the operator last restored the database or acknowledged a loss, as a [process mark](crate::process_mark).
     LossesSettled,
+    /// A random number that only the copies of a PostgreSQL database share.
+    Identity,
 }
 
 impl Mark {
@@ -23,6 +25,7 @@ impl Mark {
             Self::MinimumProgram => "minimum_program",
             Self::ErasedPagesInLog => "erased_pages_in_log",
             Self::LossesSettled => "losses_settled",
+            Self::Identity => "identity",
         }
     }
 

@@ -5,6 +5,7 @@
 //! `target_session_attrs=read-write` does the same for a single connection. This module does not choose the primary. The tool
 //! that replaces a host (such as Patroni or CloudNativePG) must keep the old host from accepting writes.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -34,6 +35,13 @@ const IDLE_PING_TIMEOUT: Duration = Duration::from_millis(1_500);
 const STANDBY_RETRY_DELAY: Duration = Duration::from_secs(1);
 /// Timeout for finding out why there is no connection, because the caller has already waited for the pool.
 const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(1);
+
+static OPENED_CONNECTIONS: AtomicU64 = AtomicU64::new(0);
+
+/// How many connections the pools of this process have opened. Only a new one can lead to a database that went back in time.
+pub fn count_opened_connections() -> u64 {
+    OPENED_CONNECTIONS.load(Ordering::SeqCst)
+}
 
 /// Opens a pool. If the address names several hosts, the pool uses the one that accepts writes.
 pub(crate) async fn connect(config: &Config) -> Result<PgPool> {
@@ -126,6 +134,7 @@ async fn prepare_connection(
     connection: &mut PgConnection,
     last_reset: LastPoolReset,
 ) -> sqlx::Result<()> {
+    OPENED_CONNECTIONS.fetch_add(1, Ordering::SeqCst);
     configure_session(connection).await?;
 
     // Not prepared, so that a pooler which loses prepared statements is named by its own check.

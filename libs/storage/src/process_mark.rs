@@ -4,6 +4,7 @@
 //! number has lost a commit that it had acknowledged. No two processes share a row, because one
 //! would catch up the number that the other remembers.
 
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use sqlx_postgres::PgPool;
@@ -114,6 +115,47 @@ impl ProcessMark {
             .number
             .map_or(MarkState::Missing, |_| MarkState::Lower))
     }
+}
+
+/// The mark of a running process, for a service that cannot wait a second to learn of a loss.
+#[derive(Clone, Default)]
+pub struct RememberedMark(Arc<Mutex<Option<ProcessMark>>>);
+
+impl RememberedMark {
+    /// `None` until the row is created, and on SQLite.
+    pub fn get(&self) -> Option<ProcessMark> {
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
+    }
+
+    /// Call this only after the commit.
+    pub fn set(&self, mark: ProcessMark) {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(mark);
+    }
+
+    /// True if the database has gone back behind this mark.
+    pub async fn is_lost(&self, database: &Database) -> Result<bool> {
+        match (database, self.get()) {
+            (On::Postgres(pool), Some(mark)) => Ok(mark.compare(pool).await? != MarkState::Kept),
+            _ => Ok(false),
+        }
+    }
+}
+
+/// Returns [`Mark::Identity`], and chooses it if the database has none.
+pub async fn establish_identity(pool: &PgPool) -> Result<i64> {
+    const CHOOSE: &str =
+        "insert into database_marks (name, number) values ($1, $2) on conflict (name) do nothing";
+
+    let random = Ids::random().next().as_u64_pair().1 >> 1;
+    let insert = sqlx::query(CHOOSE)
+        .bind(Mark::Identity.name())
+        .bind(random.cast_signed())
+        .execute(pool);
+    with_statement_timeout(insert).await?;
+    Mark::Identity.read(&On::Postgres(pool.clone())).await
 }
 
 /// Makes all earlier marks count as kept, so that one loss alarms once. Does nothing on SQLite.

@@ -43,6 +43,7 @@ use tongguan_api::clearance::v1::export_clearance_server::{self, ExportClearance
 use tongguan_api::clearance::v1::export_papers_server::{self, ExportPapersServer};
 use tongguan_api::clearance::v1::export_trade_server::{self, ExportTradeServer};
 use tongguan_rpc::{Channel, Routes, ServiceStartup, Tasks, local};
+use tongguan_storage::process_mark::RememberedMark;
 use tongguan_storage::{Database, Migrations};
 use tongguan_vocabulary::ClockAndIds;
 use tower::ServiceExt as _;
@@ -87,6 +88,20 @@ pub fn serve<'a>(
     clock_and_ids: ClockAndIds,
     tasks: &'a Tasks,
 ) -> ServiceStartup<'a, Error> {
+    let mark = RememberedMark::default();
+    serve_with_mark(config, database, mark, peers, access, clock_and_ids, tasks)
+}
+
+/// Like [`serve`], in a process that keeps a mark in the database.
+fn serve_with_mark<'a>(
+    config: Config,
+    database: Database,
+    mark: RememberedMark,
+    peers: Peers,
+    access: &'a Access,
+    clock_and_ids: ClockAndIds,
+    tasks: &'a Tasks,
+) -> ServiceStartup<'a, Error> {
     Box::pin(async move {
         let watch_interval = Duration::from_millis(config.watch_interval_ms);
         let max_message_bytes = config.max_message_bytes;
@@ -94,7 +109,9 @@ pub fn serve<'a>(
         let services =
             Services::open(config, database, peers, access, clock_and_ids, tasks).await?;
         services.callers.load_tenants_without_authority().await?;
-        services.worker.read_hold_and_losses().await?;
+        let knowledge = &services.worker.issuer.knowledge;
+        knowledge.follow_mark(mark);
+        knowledge.read_hold_and_losses().await?;
 
         start_background_tasks(&services, watch_interval, tasks);
         Ok(route_services(services, access, tasks, max_message_bytes))

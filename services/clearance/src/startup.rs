@@ -35,9 +35,10 @@ impl Service for Config {
             maintenance: context.peers.get(Role::Maintenance)?,
             destinations: context.peers.get(Role::Destinations)?,
         };
-        let serving = crate::serve(
+        let serving = crate::serve_with_mark(
             config,
             context.database,
+            context.mark,
             peers,
             context.access,
             context.clock_and_ids,
@@ -91,12 +92,12 @@ impl Service for Config {
         Ok(())
     }
 
-    /// A database without certificates can vouch for none.
+    /// A database without a trust bundle is a new one. Any other may lack certificates, even all of them.
     async fn hold_after_loss(&self, database: &Database) -> storage::Result<()> {
         if LogStore::new(database.clone())
-            .list_leaf_hashes(0, 1)
+            .latest_trust_bundle()
             .await?
-            .is_empty()
+            .is_none()
         {
             return Ok(());
         }

@@ -1,7 +1,5 @@
 //! The pool heals after its address has led to a standby, and after its idle connections were closed.
 
-use std::time::Duration;
-
 use tongguan_storage::{Config, Error, connect, execute, on, ping, sqlx};
 
 use crate::cluster::PostgresCluster;
@@ -38,8 +36,9 @@ async fn pool_leaves_a_standby_and_replaces_closed_connections() {
     address.forward_to(primary.host().parse().ok());
     wait_until(async || execute!(&database, |pool| sqlx::query(WRITE).execute(pool)).is_ok()).await;
 
+    // A proxy closes only connections that were idle for a while.
+    primary.execute("select pg_sleep(0.2)").await;
     primary.execute(CLOSE).await;
-    tokio::time::sleep(Duration::from_millis(200)).await;
     assert_eq!(read().await.unwrap(), 1);
 
     drop((primary, standby));

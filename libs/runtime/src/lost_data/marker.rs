@@ -221,19 +221,26 @@ pub async fn is_ahead_of(
     }
 }
 
-/// Records a loss, and returns true, if a SQLite database is older than its marker.
+/// Records a loss if the database is older than its marker. Returns true if the service must repair itself, as on SQLite.
+///
+/// Replicas share a PostgreSQL database, so there the service is held back, and the operator's command repairs it once.
 pub async fn record_loss_if_ahead(
     settings: &dyn Installation,
     role: Role,
     database: &Database,
     now: OffsetDateTime,
 ) -> storage::Result<bool> {
-    let is_ahead =
-        matches!(database, On::Sqlite(_)) && is_ahead_of(settings, role, database).await?;
-    if is_ahead {
-        storage::losses::record(database, role.name(), now).await?;
+    if !is_ahead_of(settings, role, database).await? {
+        return Ok(false);
     }
-    Ok(is_ahead)
+    match database {
+        On::Sqlite(_) => super::record_loss(settings, role, database, now)
+            .await
+            .map(|()| true),
+        On::Postgres(_) => super::hold_and_record_loss(settings, role, database, now)
+            .await
+            .map(|()| false),
+    }
 }
 
 /// Makes every earlier copy of the database recognisable. A failure stops nothing.

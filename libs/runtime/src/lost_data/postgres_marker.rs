@@ -6,13 +6,14 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::{fs, io};
 
-use time::OffsetDateTime;
 use tongguan_rpc::LogThrottle;
-use tongguan_storage::process_mark::{self, MarkState, ProcessMark};
-use tongguan_storage::{self as storage, Database, On, PgPool, durable, losses};
+use tongguan_storage::marks::Mark;
+use tongguan_storage::process_mark::{self, MarkState, ProcessMark, RememberedMark};
+use tongguan_storage::{self as storage, Database, On, PgPool, durable};
 use tongguan_vocabulary::Clock;
 
 use super::clock::report_clock_offset;
+use super::hold_and_record_loss;
 use super::marker::path_in_data_folder;
 use crate::{Installation, Role};
 
@@ -24,6 +25,8 @@ const RAISES_PER_WRITE: u64 = 5;
 /// The content of a marker's file.
 struct Marker {
     address: String,
+    /// The [`Mark::Identity`] of the database, by which a copy is recognised at any address.
+    identity: i64,
     mark: ProcessMark,
 }
 
@@ -33,6 +36,7 @@ impl Marker {
         let mut lines = text.lines().skip(1);
         Some(Self {
             address: lines.next()?.to_owned(),
+            identity: lines.next()?.parse().ok()?,
             mark: ProcessMark {
                 name: lines.next()?.to_owned(),
                 number: lines.next()?.parse().ok()?,
@@ -41,8 +45,15 @@ impl Marker {
     }
 
     fn write(&self, path: &Path) -> io::Result<()> {
-        let Self { address, mark } = self;
-        let text = format!("{EXPLANATION}\n{address}\n{}\n{}\n", mark.name, mark.number);
+        let Self {
+            address,
+            identity,
+            mark,
+        } = self;
+        let text = format!(
+            "{EXPLANATION}\n{address}\n{identity}\n{}\n{}\n",
+            mark.name, mark.number
+        );
         fs::create_dir_all(path.parent().unwrap_or(path))?;
         durable::replace(path, text.as_bytes())
     }
@@ -70,27 +81,16 @@ pub(super) async fn is_ahead_of(
         return Ok(false);
     };
 
-    Ok(match marker.mark.compare(pool).await? {
+    let state = marker.mark.compare(pool).await?;
+    let is_copy = Mark::Identity.read(&On::Postgres(pool.clone())).await? == marker.identity;
+    Ok(match state {
         MarkState::Kept => false,
-        MarkState::Missing if marker.address != describe_address(settings, role) => {
-            tracing::warn!(%role, before = marker.address, "the role has another database than before; if that is an older copy, see {}", super::MANUAL);
+        MarkState::Missing if !is_copy && marker.address != describe_address(settings, role) => {
+            tracing::warn!(%role, before = marker.address, "the role has another database than before");
             false
         }
         MarkState::Lower | MarkState::Missing => true,
     })
-}
-
-/// Holds the service back, and tells the operator.
-pub(crate) async fn record_loss(
-    settings: &dyn Installation,
-    role: Role,
-    database: &Database,
-    now: OffsetDateTime,
-) -> storage::Result<()> {
-    if let Some(service) = settings.find_service(role) {
-        service.hold_after_loss(database).await?;
-    }
-    losses::record(database, role.name(), now).await
 }
 
 /// Keeps the mark and the marker of one role current.
@@ -99,8 +99,8 @@ pub(crate) struct MarkKeeper {
     role: Role,
     pool: PgPool,
     clock: Clock,
-    /// `None` until the row is created.
-    mark: Option<ProcessMark>,
+    mark: RememberedMark,
+    identity: i64,
     write_warnings: LogThrottle,
     clock_warnings: LogThrottle,
 }
@@ -111,6 +111,7 @@ impl MarkKeeper {
         settings: &Arc<dyn Installation>,
         role: Role,
         database: &Database,
+        mark: RememberedMark,
         clock: &Clock,
     ) -> Option<Self> {
         let On::Postgres(pool) = database else {
@@ -121,7 +122,8 @@ impl MarkKeeper {
             role,
             pool: pool.clone(),
             clock: clock.clone(),
-            mark: None,
+            mark,
+            identity: 0,
             write_warnings: LogThrottle::default(),
             clock_warnings: LogThrottle::default(),
         })
@@ -155,9 +157,10 @@ impl MarkKeeper {
     }
 
     async fn raise_mark(&mut self) -> storage::Result<()> {
-        if let Some(mark) = &mut self.mark {
+        if let Some(mut mark) = self.mark.get() {
             let asked_at = self.clock.now();
             if let Some(database_time) = mark.raise(&self.pool).await? {
+                self.mark.set(mark);
                 if !self.clock.may_jump() {
                     report_clock_offset(
                         self.role,
@@ -171,20 +174,26 @@ impl MarkKeeper {
 
             if mark.compare(&self.pool).await? != MarkState::Kept {
                 let database = On::Postgres(self.pool.clone());
-                record_loss(&*self.settings, self.role, &database, self.clock.now()).await?;
+                hold_and_record_loss(&*self.settings, self.role, &database, self.clock.now())
+                    .await?;
             }
         }
 
-        self.mark = Some(ProcessMark::create(&self.pool).await?);
+        self.identity = process_mark::establish_identity(&self.pool).await?;
+        self.mark.set(ProcessMark::create(&self.pool).await?);
         Ok(())
     }
 
     async fn write_marker(&self) -> io::Result<()> {
-        let Some(mark) = self.mark.clone() else {
+        let Some(mark) = self.mark.get() else {
             return Ok(());
         };
-        let address = describe_address(&*self.settings, self.role);
+        let marker = Marker {
+            address: describe_address(&*self.settings, self.role),
+            identity: self.identity,
+            mark,
+        };
         let path = find_path(&*self.settings, self.role);
-        tokio::task::spawn_blocking(move || Marker { address, mark }.write(&path)).await?
+        tokio::task::spawn_blocking(move || marker.write(&path)).await?
     }
 }

@@ -134,7 +134,7 @@ impl Issuer {
             name: config.issuer.clone(),
             simulated: config.simulated,
             keys,
-            knowledge: Knowledge::new(config.max_knowledge_age()),
+            knowledge: Knowledge::new(store.database().clone(), config.max_knowledge_age()),
             log_key,
             tree: Mutex::new(tree),
             verifier: RwLock::new(Arc::new(Verifier::new(bundle))),

@@ -201,15 +201,17 @@ impl IssuerKeys {
 
 /// The file of the key that signs trust bundles; `None` if that key is in a token or in memory.
 pub fn root_key_file(config: &Config) -> Option<PathBuf> {
-    let is_in_token = !config.pkcs11.module.is_empty() && !config.pkcs11.root.is_empty();
-    (!is_in_token && !config.keys.is_empty()).then(|| Path::new(&config.keys).join(ROOT_KEY_FILE))
+    find_key_file(config, &config.pkcs11.root, ROOT_KEY_FILE)
 }
 
 /// The file of the key that signs certificates; `None` if that key is in a token or in memory.
 pub(crate) fn signing_key_file(config: &Config) -> Option<PathBuf> {
-    let is_in_token = !config.pkcs11.module.is_empty() && !config.pkcs11.issuer.is_empty();
-    (!is_in_token && !config.keys.is_empty())
-        .then(|| Path::new(&config.keys).join(SIGNING_KEY_FILE))
+    find_key_file(config, &config.pkcs11.issuer, SIGNING_KEY_FILE)
+}
+
+fn find_key_file(config: &Config, label_in_token: &str, name: &str) -> Option<PathBuf> {
+    let is_in_token = !config.pkcs11.module.is_empty() && !label_in_token.is_empty();
+    (!is_in_token && !config.keys.is_empty()).then(|| Path::new(&config.keys).join(name))
 }
 
 /// Renames the file of the log key, so that the next start creates a new key. Returns the file's new path, or `None` if a token

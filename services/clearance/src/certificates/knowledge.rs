@@ -4,8 +4,11 @@ use std::collections::HashMap;
 use std::sync::{PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::Duration;
 
+use tongguan_storage::process_mark::RememberedMark;
+use tongguan_storage::{Database, count_opened_connections, losses};
 use tongguan_vocabulary::Tenant;
 
+use crate::cases::store::restored_copy::is_held_after_loss;
 use crate::error::Error;
 
 /// For how long the followers of the peers are overdue.
@@ -28,35 +31,54 @@ impl KnowledgeAges {
     }
 }
 
-#[derive(Default)]
-pub(crate) struct KnowledgeState {
-    pub(crate) ages: KnowledgeAges,
+/// What the database said last about its losses.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Losses {
     /// True if the database went back in time, until the operator has acted.
     pub(crate) is_held: bool,
     /// True if clearance or a peer has lost data, until the operator acknowledges it.
     pub(crate) has_loss: bool,
+    /// How many connections the process had opened before this was read.
+    opened_connections: u64,
+}
+
+#[derive(Default)]
+struct KnowledgeState {
+    ages: KnowledgeAges,
+    losses: Losses,
+    mark: RememberedMark,
 }
 
 /// The age of what clearance knows about cars, and its losses.
 pub(crate) struct Knowledge {
+    database: Database,
     max_age: Option<Duration>,
     state: RwLock<KnowledgeState>,
 }
 
 impl Knowledge {
-    pub(crate) fn new(max_age: Option<Duration>) -> Self {
+    pub(crate) fn new(database: Database, max_age: Option<Duration>) -> Self {
         Self {
+            database,
             max_age,
             state: RwLock::default(),
         }
     }
 
-    pub(crate) fn read(&self) -> RwLockReadGuard<'_, KnowledgeState> {
+    fn read(&self) -> RwLockReadGuard<'_, KnowledgeState> {
         self.state.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(crate) fn write(&self) -> RwLockWriteGuard<'_, KnowledgeState> {
+    fn write(&self) -> RwLockWriteGuard<'_, KnowledgeState> {
         self.state.write().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn follow_mark(&self, mark: RememberedMark) {
+        self.write().mark = mark;
+    }
+
+    pub(crate) fn set_ages(&self, ages: KnowledgeAges) {
+        self.write().ages = ages;
     }
 
     /// True if a theft or a ban of any real car may have stayed unnoticed for too long.
@@ -73,8 +95,37 @@ impl Knowledge {
             .is_some_and(|max_age| of_tenant.max(state.ages.rules) > max_age)
     }
 
-    pub(crate) fn ensure_not_held(&self) -> Result<(), Error> {
-        if self.read().is_held {
+    /// Asks the database. The mark comes first, because a lost one is replaced only after the hold is stored.
+    pub(crate) async fn read_hold_and_losses(&self) -> Result<Losses, Error> {
+        let opened_connections = count_opened_connections();
+        let mark = self.read().mark.clone();
+        let losses = Losses {
+            is_held: mark.is_lost(&self.database).await?
+                || is_held_after_loss(&self.database).await?,
+            has_loss: !losses::list(&self.database).await?.is_empty(),
+            opened_connections,
+        };
+
+        let mut state = self.write();
+        if opened_connections >= state.losses.opened_connections {
+            state.losses = losses;
+        }
+        Ok(losses)
+    }
+
+    /// Call this after reading the state of a certificate. It asks the database only if a new connection may have led to an older one.
+    pub(crate) async fn find_losses(&self) -> Result<Losses, Error> {
+        let last = self.read().losses;
+        if last.opened_connections == count_opened_connections() {
+            return Ok(last);
+        }
+        Box::pin(self.read_hold_and_losses()).await
+    }
+
+    pub(crate) async fn ensure_not_held(&self) -> Result<(), Error> {
+        // The operator may have lifted the hold a moment ago.
+        if self.find_losses().await?.is_held && Box::pin(self.read_hold_and_losses()).await?.is_held
+        {
             return Err(Error::HeldAfterLoss);
         }
         Ok(())

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use futures::StreamExt as _;
 use time::OffsetDateTime;
 use tongguan_rpc::{background_work_span, link_span};
-use tongguan_runtime::Role;
 use tongguan_storage::losses;
 use tongguan_vocabulary::{ClockOffset, Tenant};
 use tracing::Instrument as _;
@@ -304,7 +303,7 @@ impl Worker {
             // This process knows entries of the log that the database lacks.
             let database = self.queue.database();
             hold_after_loss(database).await?;
-            losses::record(database, Role::Clearance.name(), self.clock.now()).await?;
+            losses::record(database, "clearance", self.clock.now()).await?;
         }
         let outcome = outcome?;
         for pending in pending_issues

@@ -9,7 +9,6 @@ use std::time::Duration;
 
 use futures::StreamExt as _;
 use tokio::sync::Notify;
-use tongguan_runtime::Role;
 use tongguan_storage::lease::{self, Lease};
 use tongguan_storage::losses;
 use tongguan_vocabulary::{StreamCursor, Tenant};
@@ -291,12 +290,7 @@ impl Worker {
             .await?
             .unwrap_or(known_count);
         if count < known_count {
-            losses::record(
-                self.queue.database(),
-                Role::Destinations.name(),
-                self.clock.now(),
-            )
-            .await?;
+            losses::record(self.queue.database(), "destinations", self.clock.now()).await?;
         }
         Ok(count)
     }

@@ -8,12 +8,11 @@ use std::time::Duration;
 
 use tongguan_meters::KNOWLEDGE_AGE;
 use tongguan_rpc::LogThrottle;
-use tongguan_storage::{lease, losses};
+use tongguan_storage::lease;
 
 use super::Worker;
 use super::follow::{LEASE_RENEWAL_INTERVAL, name_lease};
 use crate::cases::store::follow::{CONFIRMING_OWNER, Confirmations, RULES_FEED};
-use crate::cases::store::restored_copy::is_held_after_loss;
 use crate::certificates::knowledge::KnowledgeAges;
 use crate::error::Error;
 
@@ -21,6 +20,9 @@ use crate::error::Error;
 const ROUND: Duration = Duration::from_secs(1);
 /// How often the confirmations and the trust bundle are read.
 const READING_INTERVAL: Duration = Duration::from_secs(5);
+
+/// If the reads of one round took longer, the machine has slept.
+const MAX_READING_TIME: Duration = Duration::from_mins(1);
 
 /// The last number of one follower, and for how long it has stood still.
 struct Silence {
@@ -91,7 +93,8 @@ pub(crate) async fn watch_knowledge(worker: Worker) {
     let warnings = LogThrottle::default();
     let watching = async {
         for round in 0_u64.. {
-            let mut read = worker.read_hold_and_losses().await;
+            let started_at = tokio::time::Instant::now();
+            let mut read = knowledge.read_hold_and_losses().await.map(drop);
             if round.is_multiple_of(rounds_per_reading) {
                 read = read.and(worker.read_confirmations(&mut silences).await);
                 read = read.and(worker.issuer.load_newer_trust_bundle().await);
@@ -102,7 +105,7 @@ pub(crate) async fn watch_knowledge(worker: Worker) {
 
             let ages = silences.to_ages(stream_interval, rules_interval);
             let seconds = ages.greatest().as_secs();
-            knowledge.write().ages = ages;
+            knowledge.set_ages(ages);
             KNOWLEDGE_AGE.set(seconds, &[]);
             if knowledge.is_too_old() && warnings.should_log() {
                 tracing::error!(
@@ -111,25 +114,15 @@ pub(crate) async fn watch_knowledge(worker: Worker) {
                 );
             }
 
+            let reading_time = started_at.elapsed().min(MAX_READING_TIME);
             tokio::time::sleep(ROUND).await;
-            silences.lengthen(ROUND);
+            silences.lengthen(reading_time + ROUND);
         }
     };
     worker.tasks.stopping().run_until_cancelled(watching).await;
 }
 
 impl Worker {
-    /// The start calls this before the first verification.
-    pub(crate) async fn read_hold_and_losses(&self) -> Result<(), Error> {
-        let database = self.queue.database();
-        let has_loss = !losses::list(database).await?.is_empty();
-        let is_held = is_held_after_loss(database).await?;
-
-        let mut state = self.issuer.knowledge.write();
-        (state.is_held, state.has_loss) = (is_held, has_loss);
-        Ok(())
-    }
-
     async fn read_confirmations(&self, silences: &mut Silences) -> Result<(), Error> {
         let mut rows = self.queue.list_confirmations().await?;
         // A watcher of the rules that has never succeeded has no row.

@@ -59,6 +59,7 @@ cli-doctor-witness-silent = { $problem }: check its address, its key, and the lo
 cli-doctor-document-key = key of the files of documents
 cli-doctor-no-document-key = there is none, so uploads are refused and documents count with their hash alone: put 64 random hex digits into documents.key in the folder clearance.service.keys of every replica, and restart them
 cli-doctor-older-database = the database of { $role } is older than the one that was last in use: put the newer files back before the next start, if you have them
+cli-doctor-older-postgres = the database of { $role } is older than the one that was last in use: if you have restored it, run tongguan restore --external --original-is-stopped
 cli-doctor-went-back = { $role } went back in time, as noticed on { $time } (China): enter again its latest { $entries }; then
 cli-doctor-began-empty = this installation began empty on { $time } (China), although { $folder } has earlier backups: restore the last one before that time, or else
 cli-doctor-acknowledge = { $loss } run tongguan restore --acknowledge-loss

@@ -59,6 +59,7 @@ cli-doctor-witness-silent = { $problem }: проверьте его адрес, 
 cli-doctor-document-key = ключ файлов документов
 cli-doctor-no-document-key = ключа нет, поэтому загрузки отклоняются, а документы учитываются только по хешу: запишите 64 случайные шестнадцатеричные цифры в documents.key в папке clearance.service.keys каждой реплики и перезапустите их
 cli-doctor-older-database = база данных { $role } старше той, что использовалась последней: если есть более новые файлы, верните их до следующего запуска
+cli-doctor-older-postgres = база данных { $role } старше той, что использовалась последней: если вы её восстановили, выполните tongguan restore --external --original-is-stopped
 cli-doctor-went-back = данные { $role } откатились, это замечено { $time } (Китай): введите последние данные заново ({ $entries }); затем
 cli-doctor-began-empty = эта установка запущена пустой { $time } (Китай), хотя в { $folder } есть более ранние копии: восстановите последнюю до этого времени или
 cli-doctor-acknowledge = { $loss } выполните tongguan restore --acknowledge-loss

@@ -59,6 +59,7 @@ cli-doctor-witness-silent = { $problem }：请检查其地址、密钥和所监�
 cli-doctor-document-key = 单证文件的密钥
 cli-doctor-no-document-key = 没有密钥，因此上传会被拒绝，单证只记录哈希：请在每个副本的 clearance.service.keys 文件夹中，向 documents.key 写入 64 位随机十六进制数字，然后重启
 cli-doctor-older-database = { $role } 的数据库比上次使用的旧：如有较新的文件，请在下次启动前放回
+cli-doctor-older-postgres = { $role } 的数据库比上次使用的旧：如果是你恢复的，请运行 tongguan restore --external --original-is-stopped
 cli-doctor-went-back = { $role } 的数据已回退，发现于 { $time }（北京时间）：请重新录入最近的数据（{ $entries }），然后
 cli-doctor-began-empty = 本系统于 { $time }（北京时间）以空数据启动，但 { $folder } 中有更早的备份：请恢复该时间之前的最后一份，否则
 cli-doctor-acknowledge = { $loss }运行 tongguan restore --acknowledge-loss

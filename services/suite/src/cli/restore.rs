@@ -328,16 +328,16 @@ async fn allow_issuing(settings: &Settings, language: Language) -> Result<(), Co
     Ok(())
 }
 
-/// Migrates a restored database, and gives it its marker. If it takes the place of a newer one, that is a loss.
+/// Migrates a restored database, and gives it its marker. If it takes the place of a newer SQLite file, that is a loss.
 async fn adopt_database(
     settings: &Settings,
     role: Role,
     clock: &Clock,
 ) -> tongguan_storage::Result<()> {
     let database = backup::open_and_migrate(settings, role).await?;
+    process_mark::settle_losses(&database).await?;
     marker::record_loss_if_ahead(settings, role, &database, clock.now()).await?;
     marker::advance(settings, role, &database).await;
-    process_mark::settle_losses(&database).await?;
     Ok(())
 }
 
@@ -373,12 +373,14 @@ async fn acknowledge_losses(settings: &Settings, language: Language) -> Result<(
     let mut databases = Vec::new();
     for role in list_reachable_roles(settings) {
         let database = open_existing_database(settings, role).await?;
+        // The acknowledgement silences the markers of PostgreSQL, so it must not hide what the next start would notice.
+        if settings.sqlite_file(role).is_none() {
+            marker::record_loss_if_ahead(settings, role, &database, Clock::system().now()).await?;
+        }
         if role == Role::Clearance && needs_preparation_after_loss(&database).await? {
-            return Err(CommandError::Input(text!(
-                language,
-                "cli-restore-external-first",
-                manual = MANUAL
-            )));
+            return Err(CommandError::Input(
+                text!(language, "cli-restore-external-first").to_owned(),
+            ));
         }
         databases.push((role, database));
     }

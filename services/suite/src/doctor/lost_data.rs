@@ -84,11 +84,11 @@ async fn describe_losses(
             .await
             .unwrap_or_default()
         {
-            messages.push(text!(
-                language,
-                "cli-doctor-older-database",
-                role = role.name()
-            ));
+            messages.push(if settings.sqlite_file(*role).is_some() {
+                text!(language, "cli-doctor-older-database", role = role.name())
+            } else {
+                text!(language, "cli-doctor-older-postgres", role = role.name())
+            });
         }
     }
 
@@ -97,11 +97,7 @@ async fn describe_losses(
             .await
             .unwrap_or_default()
     {
-        messages.push(text!(
-            language,
-            "cli-restore-external-first",
-            manual = MANUAL
-        ));
+        messages.push(text!(language, "cli-restore-external-first").to_owned());
     }
 
     let losses = list_losses(databases).await.unwrap_or_default();

@@ -51,13 +51,17 @@ impl StatusListCache {
         last.filter(|last| {
             // The fresh list is given the cached one's time of issue, so that only their contents are compared.
             last.signed_at <= now
-                && last.list.fresh_until() > Timestamp::from(now)
+                && (last.list.fresh_until() > Timestamp::from(now) || last.was_never_fresh())
                 && last.list == list.clone().reissued(last.list.issued_at())
         })
     }
 }
 
 impl SignedStatusList {
+    fn was_never_fresh(&self) -> bool {
+        self.list.fresh_until() <= Timestamp::from(self.signed_at)
+    }
+
     fn needs_renewal(&self, now: OffsetDateTime) -> bool {
         now - self.signed_at >= self.renewal
     }
@@ -73,7 +77,6 @@ impl Issuer {
         now: OffsetDateTime,
     ) -> Result<Option<Arc<SignedStatusList>>, Error> {
         self.ensure_signing_not_blocked()?;
-        self.knowledge.ensure_not_held()?;
 
         let last = self.store.last_status_index().await?.unwrap_or(0);
         let number = if name.is_empty() {
@@ -90,15 +93,19 @@ impl Issuer {
         };
 
         let mut list = self.build_status_list(number, now).await?;
+        self.knowledge.ensure_not_held().await?;
+
         if self.knowledge.is_too_old() {
-            // A theft may be missing, so no list becomes younger. A changed one still proves its revocations.
+            // A theft may be missing, so no list becomes younger. A changed one is stale at once, and proves only its revocations.
             if let Some(last) = self
                 .lists
                 .find_cached_list_with_same_content(number, &list, now)
             {
                 return Ok(Some(last));
             }
-            list = self.build_status_list_with_ttl(number, now, 1).await?;
+            list = self
+                .build_status_list_with_ttl(number, now - Duration::SECOND, 1)
+                .await?;
         }
         self.sign_status_list(number, list, now).await.map(Some)
     }

@@ -36,9 +36,9 @@ impl Verifications {
         } = request;
 
         self.issuer.ensure_signing_not_blocked()?;
-        self.issuer.knowledge.ensure_not_held()?;
 
         let verified = self.verify_abroad(caller, &presented, &seen).await;
+        self.issuer.knowledge.ensure_not_held().await?;
         let reason = verified.report.reason;
         let id = verified.id.unwrap_or_default();
         let has_arrived = verified

@@ -105,10 +105,7 @@ impl Certificates {
         cars: &mut [CertifiedCar],
     ) -> Result<(), Error> {
         let knowledge = &self.issuer.knowledge;
-        let (is_held, has_loss) = {
-            let state = knowledge.read();
-            (state.is_held, state.has_loss)
-        };
+        let losses = knowledge.find_losses().await?;
 
         for car in cars {
             // Only a car that could not be judged afresh depends on what the worker has stored.
@@ -120,10 +117,10 @@ impl Certificates {
                         .awaits_reevaluation(tenant, car.case.id)
                         .await?);
 
-            car.distrust = if is_held || is_outdated {
+            car.distrust = if losses.is_held || is_outdated {
                 Some(Reason::NotChecked)
             } else {
-                has_loss.then_some(Reason::DataLost)
+                losses.has_loss.then_some(Reason::DataLost)
             };
         }
         Ok(())

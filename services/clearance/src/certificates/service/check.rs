@@ -76,11 +76,16 @@ impl Certificates {
             .await;
         let issued = car.issued;
 
+        let mut next = list_next_rpcs(&issued, caller);
+        if remarks.contains(&Reason::NotChecked) {
+            next.retain(|rpc| !matches!(*rpc, "ReserveCertificate" | "ConsumeCertificate"));
+        }
+
         let own_reservation =
             find_own_reservation(&issued, &caller.tenant, caller, &self.config.authorities);
         Ok(CustomsCheckResult {
             is_own_reservation: own_reservation.is_some(),
-            next: list_next_rpcs(&issued, caller),
+            next,
             issued,
             comparisons,
             background,

@@ -223,6 +223,8 @@ impl Certificates {
     ) -> Result<Option<Approval>, Error> {
         let tenant = &caller.tenant;
         let issued = self.store.find_certificate(tenant, id).await?;
+        self.issuer.knowledge.ensure_not_held().await?;
+
         let issued = issued.map(|issued| self.with_expiry_applied(issued));
         let Some(issued) = issued.filter(|issued| issued.state.is_usable()) else {
             return Ok(None);

@@ -60,6 +60,10 @@ pub(crate) struct LogStore {
 }
 
 impl LogStore {
+    pub(crate) fn database(&self) -> &Database {
+        &self.db
+    }
+
     pub(crate) fn new(db: Database) -> Self {
         Self { db }
     }

@@ -2,17 +2,14 @@
 
 use tongguan_clearance::restored::{hold_after_loss, resume_issuing};
 use tongguan_language::Language;
-use tongguan_runtime::lost_data::connect_to_existing_database;
-use tongguan_storage::{losses, process_mark};
+use tongguan_runtime::lost_data::record_loss;
+use tongguan_storage::process_mark;
 use tongguan_vocabulary::Clock;
 
 use super::{adopt_database, list_reachable_roles, prepare_clearance, print_entries_to_repeat};
 use crate::cli::{CommandError, open_existing_database, output};
 use crate::texts::text;
 use crate::{Role, Settings};
-
-/// The services whose records clearance follows.
-const FOLLOWED_ROLES: [Role; 3] = [Role::Registry, Role::Inspection, Role::Destinations];
 
 /// Records a loss of each of these roles, or of all that the configuration reaches, whether or not a process has noticed it.
 pub(super) async fn record_restore(
@@ -43,15 +40,9 @@ pub(super) async fn record_restore(
             hold_after_loss(&database).await?;
         }
         adopt_database(settings, role, &clock).await?;
-        losses::record(&database, role.name(), clock.now()).await?;
+        record_loss(settings, role, &database, clock.now()).await?;
     }
 
-    // Clearance keeps its suspensions while it knows of a loss.
-    if let Some(database) = connect_to_existing_database(settings, Role::Clearance).await {
-        for role in roles.iter().filter(|role| FOLLOWED_ROLES.contains(role)) {
-            losses::record(&database, role.name(), clock.now()).await?;
-        }
-    }
     if has_clearance {
         let database = prepare_clearance(settings, None, "", language).await?;
         resume_issuing(&database).await?;
