@@ -205,7 +205,7 @@ impl Platform {
         let address = format!("http://{}", started.process.address());
         let tasks = started.process.tasks.clone();
         tasks.spawn("public gateway", async move {
-            started.serve(None).await.unwrap()
+            started.serve(None).await.unwrap();
         });
         address
     }

@@ -15,9 +15,13 @@ use crate::reason::{Reason, Severity};
 pub fn encode_decision(decision: &Decision) -> pb::BorderDecision {
     let mut message = encode_decision_without_texts(decision);
     for (encoded, reason) in message.reasons.iter_mut().zip(decision.reasons()) {
-        encoded.text = reason.text(Language::English).to_owned();
-        encoded.text_zh = reason.text(Language::Chinese).to_owned();
-        encoded.text_ru = reason.text(Language::Russian).to_owned();
+        reason.text(Language::English).clone_into(&mut encoded.text);
+        reason
+            .text(Language::Chinese)
+            .clone_into(&mut encoded.text_zh);
+        reason
+            .text(Language::Russian)
+            .clone_into(&mut encoded.text_ru);
     }
     message
 }

@@ -144,7 +144,7 @@ async fn prepare_connection(
                 .try_get(0)
                 .is_ok_and(|read_only: &str| read_only == "on") =>
         {
-            last_reset.record_standby()
+            last_reset.record_standby();
         }
         Ok(_) | Err(sqlx::Error::Database(_)) => {}
         Err(lost) => return Err(lost),

@@ -11,6 +11,7 @@ mod surfaces;
 mod twin;
 mod way;
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::AssertUnwindSafe;
 use std::time::Instant;
@@ -108,9 +109,9 @@ async fn check_slips(installation: Installation, mut slips: Vec<Slip>, length: L
     let mut flawless = BTreeMap::new();
     let mut faults = Vec::new();
     for slip in &slips {
-        if !flawless.contains_key(&slip.start) {
+        if let Entry::Vacant(entry) = flawless.entry(slip.start) {
             let answers = record_flawless_way(&platform, installation, slip.start).await;
-            flawless.insert(slip.start, answers);
+            entry.insert(answers);
         }
 
         let skipped = match length {

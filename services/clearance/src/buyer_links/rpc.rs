@@ -62,7 +62,7 @@ pub(crate) async fn read_buyer_view(
     let request = request.into_inner();
     let language = wire::decode_view_language(&request.language)?;
 
-    let view = service.read_buyer_view(&request.secret, language).await?;
+    let view = Box::pin(service.read_buyer_view(&request.secret, language)).await?;
     Ok(Response::new(view.into()))
 }
 

@@ -12,7 +12,7 @@ use tongguan_storage::lease;
 
 use super::Worker;
 use super::follow::{LEASE_RENEWAL_INTERVAL, name_lease};
-use crate::cases::store::follow::{CONFIRMING_OWNER, Confirmations, RULES_FEED};
+use crate::cases::store::follow::{CONFIRMING_OWNER, FollowerRow, RULES_FEED};
 use crate::certificates::knowledge::KnowledgeAges;
 use crate::error::Error;
 
@@ -42,9 +42,9 @@ impl Silences {
     }
 
     /// Ends the silence of the followers that have confirmed, and of those that an older version runs.
-    fn update(&mut self, rows: Vec<Confirmations>, leases_of_older_versions: &HashSet<String>) {
+    fn update(&mut self, rows: Vec<FollowerRow>, leases_of_older_versions: &HashSet<String>) {
         let mut earlier = std::mem::take(&mut self.0);
-        for Confirmations {
+        for FollowerRow {
             tenant_id,
             feed,
             confirmations,
@@ -127,7 +127,7 @@ impl Worker {
         let mut rows = self.queue.list_confirmations().await?;
         // A watcher of the rules that has never succeeded has no row.
         if !rows.is_empty() && rows.iter().all(|row| row.feed != RULES_FEED) {
-            rows.push(Confirmations {
+            rows.push(FollowerRow {
                 tenant_id: String::new(),
                 feed: RULES_FEED.to_owned(),
                 confirmations: 0,
@@ -154,7 +154,7 @@ mod tests {
         let minutes = Duration::from_mins;
         let rows = |of_busy: i64| {
             [("busy", of_busy), ("stuck", 7), ("older", 0)]
-                .map(|(tenant, confirmations)| Confirmations {
+                .map(|(tenant, confirmations)| FollowerRow {
                     tenant_id: tenant.to_owned(),
                     feed: "vehicles".to_owned(),
                     confirmations,

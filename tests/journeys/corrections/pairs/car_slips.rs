@@ -115,7 +115,8 @@ async fn mistype_vin(twin: &mut Twin<'_>) {
     twin.register_under_new_vin().await;
     let path = format!("/v1/cars/{}:correctVin", twin.case_id);
     let request = json!({ "vin": twin.vin(), "revokeCertificate": true });
-    twin.case_id = text(&twin.post(&path, request).await["caseId"]).to_owned();
+    let case = twin.post(&path, request).await;
+    text(&case["caseId"]).clone_into(&mut twin.case_id);
     let report = twin.write_report();
     twin.inspect(report).await;
     twin.number = next_number();

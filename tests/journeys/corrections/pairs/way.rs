@@ -109,7 +109,7 @@ impl Twin<'_> {
             "CASE_STATE_RESERVED" => Stage::Used,
             "CASE_STATE_EXITED" => Stage::Exited,
             "CASE_STATE_DEREGISTERED" => Stage::Finished,
-            _ => panic!("the car has no way on: {case}"),
+            _ => unreachable!("the car has no way on: {case}"),
         };
         Position::At(stage)
     }

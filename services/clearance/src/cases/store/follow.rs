@@ -28,7 +28,7 @@ pub(crate) const CONFIRMING_OWNER: &str = "confirming/";
 
 /// How often a follower has confirmed that it missed nothing.
 #[derive(sqlx::FromRow)]
-pub(crate) struct Confirmations {
+pub(crate) struct FollowerRow {
     pub(crate) tenant_id: String,
     pub(crate) feed: String,
     pub(crate) confirmations: i64,
@@ -50,7 +50,7 @@ impl WorkQueue {
     }
 
     /// The confirmations of the followers of all tenants, and of the watcher of the rule packs.
-    pub(crate) async fn list_confirmations(&self) -> Result<Vec<Confirmations>> {
+    pub(crate) async fn list_confirmations(&self) -> Result<Vec<FollowerRow>> {
         const READ: &str =
             "select tenant_id, feed, confirmations from followed where feed not like 'pack/%'";
         on!(&self.db, |pool| sqlx::query_as(READ).fetch_all(pool).await)

@@ -8,7 +8,7 @@ use super::Certificates;
 use super::standing::CertifiedCar;
 use crate::cases::domain::Case;
 use crate::cases::domain::blocker::{BlockerKind, find_registry_blockers};
-use crate::cases::domain::evidence::CarFinding;
+use crate::cases::domain::evidence::{CarFinding, VehicleEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::judge::car_history::HistoryUse;
 use crate::certificates::store::IssuedCertificate;
@@ -56,7 +56,7 @@ impl CertifiedCar {
             .gathered
             .vehicle
             .iter()
-            .flat_map(|vehicle| vehicle.alerts());
+            .flat_map(VehicleEvidence::alerts);
         (!evidence.unreachable.contains(&"registry"))
             .then(|| alerts.any(|alert| alert.kind == FindingKind::Stolen))
     }

@@ -278,7 +278,7 @@ impl Trade {
             .filter(|case| case.state == State::Certified);
         let mut used_licences = self
             .certificates
-            .find_used_licences(tenant, &Vec::from_iter(unreserved))
+            .find_used_licences(tenant, &unreserved.collect::<Vec<_>>())
             .await?;
 
         let (vehicles, inspections) = futures::join!(

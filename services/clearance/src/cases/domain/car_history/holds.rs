@@ -23,7 +23,7 @@ const DIFFERENCE: &str = "difference";
 impl CustomsDifference {
     /// The id of its entry, and of its blocker.
     pub fn id(&self) -> String {
-        let mut fields = Vec::from_iter(self.fields.iter().cloned());
+        let mut fields: Vec<_> = self.fields.iter().cloned().collect();
         // A settlement does not cover what customs sees afterwards.
         if self.ended_before > 0 {
             fields.push(self.ended_before.to_string());
