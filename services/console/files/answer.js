@@ -25,9 +25,11 @@ const identifyCar = ({ comparisons }) => {
   return isSame ? "car-same" : "car-unconfirmed";
 };
 
+const STOPS = "NOT_GENUINE UNKNOWN_ANSWER REVOKED VIN_MISTYPED OTHER_CAR SUPERSEDED EXPIRED USED ARRIVED NOT_EXPORTED RESERVED".split(" ");
+
 /** The severities, the gravest first, each with its style class and the reasons that a device can find, in their order. */
 const SEVERITIES = [
-  { severity: "stop", signal: "no", codes: "NOT_GENUINE UNKNOWN_ANSWER REVOKED VIN_MISTYPED OTHER_CAR SUPERSEDED EXPIRED USED ARRIVED NOT_EXPORTED RESERVED".split(" ") },
+  { severity: "stop", signal: "no", codes: STOPS },
   { severity: "unsettled", signal: "need", codes: ["NOT_CHECKED"] },
   { severity: "doubt", signal: "need", codes: ["NO_AUTHORITY_KNOWN", "CAR_NOT_COMPARED", "ISSUER_SILENT"] },
 ];
@@ -38,7 +40,7 @@ const findReasonOfVerdict = (verdict, side) => {
   if (NOT_GENUINE.includes(verdict)) return "NOT_GENUINE";
   if (["COULD_NOT_CHECK", "STALE_STATUS"].includes(verdict)) return "NOT_CHECKED";
   if (verdict === "USED" && side === "IMPORT") return "ARRIVED";
-  return SEVERITIES[0].codes.includes(verdict) ? verdict : "UNKNOWN_ANSWER";
+  return STOPS.includes(verdict) ? verdict : "UNKNOWN_ANSWER";
 };
 
 /**
@@ -51,7 +53,7 @@ const findReasonOfVerdict = (verdict, side) => {
 export const decide = (report, side, isSilent = false) => {
   const ofVerdict = findReasonOfVerdict(report.verdict, side);
   const car = identifyCar(report);
-  const needsComparison = !SEVERITIES[0].codes.includes(ofVerdict ?? "") && Boolean(report.record || !ofVerdict);
+  const needsComparison = !STOPS.includes(ofVerdict ?? "") && Boolean(report.record || !ofVerdict);
   const isMistyped = report.comparisons.some(({ field, seen }) => field === "vin" && seen.replace(/[^\p{L}\p{N}]/gu, "").length !== 17);
   const found = [
     !(isMistyped && ofVerdict === "OTHER_CAR") && ofVerdict,
@@ -62,7 +64,7 @@ export const decide = (report, side, isSilent = false) => {
   ];
 
   const reasons = SEVERITIES.flatMap(({ codes }) => codes).filter((code) => found.includes(code));
-  const { signal, severity } = SEVERITIES.find(({ codes }) => codes.includes(reasons[0])) ?? { signal: "yes", severity: "note" };
+  const { signal, severity } = SEVERITIES.find(({ codes }) => codes.includes(reasons[0] ?? "")) ?? { signal: "yes", severity: "note" };
   return { signal, severity, reasons };
 };
 
