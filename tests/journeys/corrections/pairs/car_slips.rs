@@ -32,7 +32,11 @@ pub(super) fn list() -> Vec<Slip> {
             .made_at(Draft, &[Ready])
             .on(&[OnePerson])
             .leaves(
-                &["buyer.odometerHistory", "headline.waivers"],
+                &[
+                    "buyer.odometerHistory",
+                    "headline.waivers",
+                    "decision.reasons",
+                ],
                 "no second person has checked the settlement",
             ),
         slip!("the police status", report_stolen)
@@ -69,7 +73,12 @@ pub(super) fn list() -> Vec<Slip> {
             .at_each_stage()
             .leaves_at(
                 &[Licensed],
-                &[OFFICERS, "headline.waivers", "sources.reinstatement"],
+                &[
+                    OFFICERS,
+                    "headline.waivers",
+                    "decision.reasons",
+                    "sources.reinstatement",
+                ],
                 "the certificate names the withdrawn report, so an officer accepts the new one",
             ),
         slip!("a review of an anomaly", confirm_anomaly).at_each_stage(),
@@ -83,6 +92,7 @@ pub(super) fn list() -> Vec<Slip> {
                     "[vehicle.damage]",
                     "sources.decidedBy",
                     "headline.waivers",
+                    "decision.reasons",
                 ],
                 "the decision did not know the flood, and a car that has left is not called back",
             )

@@ -158,6 +158,7 @@ impl Slip {
             OFFICERS,
             "case.objections[CORRECTION-UNCONFIRMED]",
             "headline.waivers",
+            "decision.reasons",
             "sources.decidedBy",
         ];
         let reason = "a second party confirms a correction that ends a refusal";
