@@ -101,7 +101,11 @@ enum Length {
 }
 
 /// Plays slips one after the other, because some of them change the company or the body.
-async fn check_slips(installation: Installation, mut slips: Vec<Slip>, length: Length) {
+async fn find_faults_of_slips(
+    installation: Installation,
+    mut slips: Vec<Slip>,
+    length: Length,
+) -> Vec<String> {
     slips.retain(|slip| slip.installations.contains(&installation));
     slips.retain(|slip| length == Length::Whole || slip.is_in_short_form);
     let platform = installation.start().await;
@@ -135,7 +139,7 @@ async fn check_slips(installation: Installation, mut slips: Vec<Slip>, length: L
             });
             if !found.is_empty() {
                 faults.push(format!(
-                    "{}, {timing:?}:\n    {}",
+                    "{}, {installation:?}, {timing:?}:\n    {}",
                     slip.name,
                     found.join("\n    ")
                 ));
@@ -152,8 +156,8 @@ async fn check_slips(installation: Installation, mut slips: Vec<Slip>, length: L
         }
     }
 
-    assert!(faults.is_empty(), "{installation:?}\n{}", faults.join("\n"));
     platform.stop().await;
+    faults
 }
 
 fn list_all_slips() -> Vec<Slip> {
@@ -190,7 +194,10 @@ fn every_entry_that_concerns_a_car_has_a_pair() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn corrected_slip_leaves_no_trace() {
-    check_slips(Installation::WithAuthority, list_all_slips(), Length::Short).await;
+    let faults =
+        find_faults_of_slips(Installation::WithAuthority, list_all_slips(), Length::Short).await;
+
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -203,6 +210,9 @@ async fn long_run_no_corrected_slip_leaves_a_trace_at_any_stage() {
         (Installation::OnePerson, list_all_slips()),
     ];
 
-    let runs = groups.map(|(installation, slips)| check_slips(installation, slips, Length::Whole));
-    futures::future::join_all(runs).await;
+    let runs = groups
+        .map(|(installation, slips)| find_faults_of_slips(installation, slips, Length::Whole));
+    let faults = futures::future::join_all(runs).await.concat();
+
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

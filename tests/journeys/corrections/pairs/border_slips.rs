@@ -14,7 +14,11 @@ pub(super) fn list() -> Vec<Slip> {
         slip!("an officer's decision", refuse_wrong_car)
             .at(&[Ready])
             .leaves(
-                &["sources.decidedBy", "decision.outcome"],
+                &[
+                    "sources.decidedBy",
+                    "decision.outcome",
+                    "decision.reasons[OVERRIDDEN]",
+                ],
                 "officers made the decision in force",
             ),
         slip!("an officer's decision", propose_to_refuse_wrong_car).at(&[Ready, Applied]),

@@ -35,7 +35,7 @@ pub(super) fn list() -> Vec<Slip> {
                 &[
                     "buyer.odometerHistory",
                     "headline.waivers",
-                    "decision.reasons",
+                    "decision.reasons[WAIVERS]",
                 ],
                 "no second person has checked the settlement",
             ),
@@ -76,7 +76,7 @@ pub(super) fn list() -> Vec<Slip> {
                 &[
                     OFFICERS,
                     "headline.waivers",
-                    "decision.reasons",
+                    "decision.reasons[WAIVERS]",
                     "sources.reinstatement",
                 ],
                 "the certificate names the withdrawn report, so an officer accepts the new one",
@@ -92,7 +92,7 @@ pub(super) fn list() -> Vec<Slip> {
                     "[vehicle.damage]",
                     "sources.decidedBy",
                     "headline.waivers",
-                    "decision.reasons",
+                    "decision.reasons[WAIVERS]",
                 ],
                 "the decision did not know the flood, and a car that has left is not called back",
             )

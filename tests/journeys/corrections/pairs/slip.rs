@@ -158,7 +158,7 @@ impl Slip {
             OFFICERS,
             "case.objections[CORRECTION-UNCONFIRMED]",
             "headline.waivers",
-            "decision.reasons",
+            "decision.reasons[WAIVERS]",
             "sources.decidedBy",
         ];
         let reason = "a second party confirms a correction that ends a refusal";

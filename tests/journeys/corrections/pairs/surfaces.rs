@@ -60,7 +60,12 @@ impl Answers {
             Value::Array(items) => {
                 for (index, item) in items.iter().enumerate() {
                     // With its name in the path, an item that is added does not shift the others.
-                    let name = item.as_str().or(item["party"].as_str());
+                    let name_field = if path.ends_with("decision.reasons") {
+                        "code"
+                    } else {
+                        "party"
+                    };
+                    let name = item.as_str().or(item[name_field].as_str());
                     let key = name.map_or_else(|| index.to_string(), str::to_owned);
                     self.add(format!("{path}[{key}]"), item);
                 }

@@ -33,13 +33,14 @@ struct CorrectionPage {
     take_back: Result<&'static str, &'static str>,
     /// The checkbox that names what this revokes; `None` if it revokes nothing.
     confirmation: Option<String>,
-    /// True for an officer, who must say why.
-    needs_reason: bool,
+    /// Only an officer must say why.
+    reason: Option<Form>,
 }
 
 impl CorrectionPage {
     fn into_response(self) -> Response<Body> {
         let has_errors = self.number.as_ref().is_ok_and(Form::has_errors)
+            || self.reason.as_ref().is_some_and(Form::has_errors)
             || self.cars.iter().any(|car| !car.problem.is_empty());
 
         let mut response = render_page(&self);

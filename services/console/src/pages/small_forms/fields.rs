@@ -8,7 +8,7 @@ use crate::texts::text;
 use std::collections::BTreeSet;
 use tongguan_language::Language;
 
-fn reason(language: Language) -> Control {
+pub(in crate::pages) fn reason(language: Language) -> Control {
     Control::new(Input::Sentence, "reason", text!(language, "console-reason")).required()
 }
 

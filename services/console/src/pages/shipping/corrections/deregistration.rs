@@ -128,7 +128,7 @@ fn build_page(context: &PageContext, cars: &[Car]) -> CorrectionPage {
         cars: list_rows(context, cars),
         number,
         confirmation: None,
-        needs_reason: false,
+        reason: None,
         take_back_title: text!(language, "shipping-take-back-deregistration"),
         take_back: first.and(if context.user.has_scope("registry.supervise") {
             Ok(text!(language, "shipping-take-back-deregistration-hint"))

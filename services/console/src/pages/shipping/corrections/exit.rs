@@ -108,7 +108,7 @@ async fn build_page(context: &PageContext, cars: &[Car]) -> Result<CorrectionPag
         cars: list_rows(context, cars),
         number,
         confirmation: None,
-        needs_reason: false,
+        reason: None,
         take_back_title: text!(language, "shipping-take-back-exit"),
         take_back: first.and(if cars.iter().any(|car| car.deregistered.is_some()) {
             Err(text!(language, "shipping-take-back-exit-deregistered"))

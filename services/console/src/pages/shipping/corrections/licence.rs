@@ -10,11 +10,12 @@ use tongguan_api::clearance::v1::{
 use super::{CorrectionPage, build_number_form, is_taking_back, list_rows};
 use crate::address;
 use crate::api::ApiError;
-use crate::controls::Shape;
+use crate::controls::{Form, Shape};
 use crate::page::redirect_to;
 use crate::pages::shipping::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
 use crate::pages::shipping::selection::fetch_cars;
 use crate::pages::shipping::with_success_notice;
+use crate::pages::small_forms::fields;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
@@ -41,17 +42,7 @@ pub(in crate::pages::shipping) async fn correct(
     };
 
     if is_taking_back(&context) {
-        let request = TakeBackLicenceRequest {
-            batch_id: id.clone(),
-            reason: context.request.field("reason").to_owned(),
-            ..Default::default()
-        };
-        context.post_change_without_key(&request).await?;
-        return Ok(redirect_to(with_success_notice(
-            address::Batch(&id),
-            "licence-taken-back",
-            1,
-        )));
+        return take_back(&context, &id, page).await;
     }
 
     let Some(form) = page.read_number(&context) else {
@@ -78,6 +69,34 @@ pub(in crate::pages::shipping) async fn correct(
         Some(_) => redirect_to(with_success_notice(
             address::Batch(&id),
             "licence-corrected",
+            1,
+        )),
+        None => page.into_response(),
+    })
+}
+
+async fn take_back(context: &PageContext, id: &str, mut page: CorrectionPage) -> Page {
+    if let Some(form) = &mut page.reason {
+        form.read_submitted_fields(&context.request.fields);
+        if !form.check() {
+            return Ok(page.into_response());
+        }
+    }
+
+    let request = TakeBackLicenceRequest {
+        batch_id: id.to_owned(),
+        reason: context.request.field("reason").to_owned(),
+        ..Default::default()
+    };
+    let response = context.post_change_without_key(&request).await;
+    let accepted = match &mut page.reason {
+        Some(form) => form.accept(response)?,
+        None => Some(response?),
+    };
+    Ok(match accepted {
+        Some(_) => redirect_to(with_success_notice(
+            address::Batch(id),
+            "licence-taken-back",
             1,
         )),
         None => page.into_response(),
@@ -159,6 +178,7 @@ async fn build_page(
         )),
         take_back_title: text!(language, "shipping-take-back-licence"),
         take_back: allowed.map(|()| text!(language, "shipping-take-back-licence-hint")),
-        needs_reason: recorder == LicenceRecorder::Officer,
+        reason: (recorder == LicenceRecorder::Officer)
+            .then(|| Form::new(language).section("", [fields::reason(language)])),
     }))
 }
