@@ -7,7 +7,7 @@ use tongguan_language::{Language, text};
 
 use crate::reason::{Reason, Severity};
 
-/// What the officer does with the car.
+/// The signal that tells the officer what to do with the car.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Signal {
     /// Nothing stands against the car.
@@ -39,7 +39,7 @@ impl Severity {
         }
     }
 
-    /// What to do with such a car, in a sentence.
+    /// The instruction for such a car, in a sentence.
     pub fn instruction(self, language: Language) -> &'static str {
         match self {
             Self::Note => text!(language, "border-action-note"),
@@ -55,7 +55,7 @@ impl Severity {
 pub enum StatedReason {
     /// This version has its texts.
     Known(Reason),
-    /// It brings its own severity and texts.
+    /// The issuer has sent its severity and texts.
     Newer(pb::BorderReason),
 }
 
@@ -138,7 +138,7 @@ impl Decision {
             .map_or(Severity::Note, StatedReason::severity)
     }
 
-    /// What the officer does with the car.
+    /// The signal that tells the officer what to do with the car.
     pub fn signal(&self) -> Signal {
         self.severity().signal()
     }

@@ -58,9 +58,9 @@ pub fn is_mistyped_vin(comparison: &Comparison) -> bool {
 pub enum IssuerReach {
     /// The check is offline.
     NotAsked,
-    /// It was asked, and gave no answer.
+    /// The issuer was asked, and gave no answer.
     Silent,
-    /// It has answered.
+    /// The issuer has answered.
     Answered,
 }
 
@@ -114,7 +114,7 @@ pub struct BorderFacts {
     pub issuer: IssuerReach,
     /// How far the car has come.
     pub progress: Progress,
-    /// What is on record beyond the verdict, such as an open difference.
+    /// The reasons that are on record beyond the verdict, such as an open difference.
     pub remarks: Vec<Reason>,
 }
 

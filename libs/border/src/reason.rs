@@ -106,7 +106,7 @@ impl Reason {
             .find(|reason| reason.code() == code)
     }
 
-    /// What is the matter, and what the officer does about it.
+    /// The sentence that states the reason, and the officer's next step.
     pub fn text(self, language: Language) -> &'static str {
         self.message().text(language)
     }

@@ -33,7 +33,7 @@ pub fn list_facts_of_lines(
 /// The decisions about a ship and about each of its cars.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ShipDecision {
-    /// It has each reason of any line, and those of the manifest itself.
+    /// The ship's decision, with each reason of any line and those of the manifest itself.
     pub whole: Decision,
     /// In the order of the lines.
     pub lines: Vec<Decision>,

@@ -38,11 +38,11 @@ pub struct ProcessMark {
 /// How a database compares with a remembered mark.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MarkState {
-    /// It has the number, or the operator has settled all losses up to that time.
+    /// The database has the number, or the operator has settled all losses up to that time.
     Kept,
-    /// It has a lower number, so it is an older copy.
+    /// The database has a lower number, so it is an older copy.
     Lower,
-    /// It lacks the row, so it is an older copy or another database.
+    /// The database lacks the row, so it is an older copy or another database.
     Missing,
 }
 

@@ -83,16 +83,18 @@ impl Knowledge {
 
     /// True if a theft or a ban of any real car may have stayed unnoticed for too long.
     pub(crate) fn is_too_old(&self) -> bool {
-        self.max_age
-            .is_some_and(|max_age| self.read().ages.greatest() > max_age)
+        self.exceeds_bound(self.read().ages.greatest())
     }
 
     /// Like [`Knowledge::is_too_old`], for the cars of one tenant.
     pub(crate) fn is_too_old_for(&self, tenant: &Tenant) -> bool {
         let state = self.read();
         let of_tenant = state.ages.tenants.get(tenant).copied().unwrap_or_default();
-        self.max_age
-            .is_some_and(|max_age| of_tenant.max(state.ages.rules) > max_age)
+        self.exceeds_bound(of_tenant.max(state.ages.rules))
+    }
+
+    fn exceeds_bound(&self, age: Duration) -> bool {
+        self.max_age.is_some_and(|max_age| age > max_age)
     }
 
     /// Asks the database. The mark comes first, because a lost one is replaced only after the hold is stored.

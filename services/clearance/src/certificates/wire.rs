@@ -277,10 +277,7 @@ impl From<IssuedCertificate> for pb::Reservation {
 pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::CertificateCheck {
     let issued = checked.issued;
     let mut compared = checked.comparisons.iter();
-    let good_verdict = if checked
-        .remarks
-        .contains(&tongguan_border::Reason::NotChecked)
-    {
+    let good_verdict = if checked.is_unconfirmed {
         pb::Verdict::CouldNotCheck
     } else {
         pb::Verdict::Valid

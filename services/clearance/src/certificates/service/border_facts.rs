@@ -14,6 +14,11 @@ use crate::cases::service::judge::car_history::HistoryUse;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
+/// True if these remarks say that the stored state is too old or too incomplete for a good verdict.
+pub(super) fn is_unconfirmed(remarks: &[Reason]) -> bool {
+    remarks.contains(&Reason::NotChecked)
+}
+
 impl CertifiedCar {
     /// The reasons that no released field of a response shows.
     pub(crate) fn list_remarks(&self) -> Vec<Reason> {

@@ -7,6 +7,7 @@ use tongguan_border::{Reason, is_mistyped_vin};
 use tongguan_certificate::{Certificate, Comparison, Condition, Outcome, SeenOnCar};
 use uuid::Uuid;
 
+use super::border_facts::is_unconfirmed;
 use super::reservations::find_own_reservation;
 use super::sources::Background;
 use super::{Certificates, compare_with_car};
@@ -31,6 +32,8 @@ pub(crate) struct CustomsCheckResult {
     /// The reasons of the decision that no other field shows.
     pub(crate) remarks: Vec<Reason>,
     pub(crate) outcome: Outcome,
+    /// True if the stored state gives no good verdict.
+    pub(crate) is_unconfirmed: bool,
     /// True if the caller's office holds the reservation.
     pub(crate) is_own_reservation: bool,
     /// The RPCs that the certificate allows this caller, without those that need an override reason.
@@ -77,13 +80,15 @@ impl Certificates {
         let issued = car.issued;
 
         let mut next = list_next_rpcs(&issued, caller);
-        if remarks.contains(&Reason::NotChecked) {
+        let is_unconfirmed = is_unconfirmed(&remarks);
+        if is_unconfirmed {
             next.retain(|rpc| !matches!(*rpc, "ReserveCertificate" | "ConsumeCertificate"));
         }
 
         let own_reservation =
             find_own_reservation(&issued, &caller.tenant, caller, &self.config.authorities);
         Ok(CustomsCheckResult {
+            is_unconfirmed,
             is_own_reservation: own_reservation.is_some(),
             next,
             issued,

@@ -15,6 +15,7 @@ use uuid::Uuid;
 
 use super::Certificates;
 use super::abroad::CertificateAlert;
+use super::border_facts;
 use super::lookup::Lookup;
 use super::requests::ManifestRequest;
 use super::reservations::{find_own_reservation, office_name};
@@ -132,7 +133,7 @@ impl Verification {
 
     /// True if the stored state is too old or too incomplete for a good verdict.
     pub(crate) fn is_unconfirmed(&self) -> bool {
-        self.remarks.contains(&BorderReason::NotChecked)
+        border_facts::is_unconfirmed(&self.remarks)
     }
 
     /// Refuses a test certificate, and one that may be a test, for a caller who asked for that.
