@@ -122,11 +122,11 @@ impl Slip {
         self
     }
 
-    /// The cars are compared after the correction, and once a certificate exists. Only the earliest
-    /// and the latest correction go on to the next sale, which keeps the long run short.
+    /// The cars are compared after the correction, and once a certificate exists. Only the latest
+    /// correction goes on to the next sale, which keeps the long run short.
     pub(super) fn list_compared_stages(&self, timing: Timing) -> BTreeSet<Stage> {
         let mut stages = BTreeSet::from([timing.corrected]);
-        if [self.timings.first(), self.timings.last()].contains(&Some(&timing)) {
+        if self.timings.last() == Some(&timing) {
             stages.extend([timing.corrected.max(Stage::Exited), Stage::SoldAgain]);
         } else if timing.corrected < Stage::Licensed {
             stages.insert(Stage::Licensed);

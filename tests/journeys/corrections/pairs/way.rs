@@ -169,13 +169,20 @@ impl Twin<'_> {
 
     async fn end_suspension(&mut self) {
         let started_at = Instant::now();
-        while !self.expects_officer && started_at.elapsed() < WORKER_TIMEOUT {
-            if self.case().await["suspendedBecause"].is_null() {
-                return;
-            }
+        let has_ended = |case: &Value| {
+            case["suspendedBecause"].is_null()
+                || self.expects_officer
+                || started_at.elapsed() > WORKER_TIMEOUT
+        };
+        let case = self
+            .platform
+            .wait_for(EXPORTER, &self.case_path(""), has_ended)
+            .await;
+        if case["suspendedBecause"].is_null() {
+            return;
         }
 
-        let cause = text(&self.case().await["suspendedBecause"]).to_owned();
+        let cause = text(&case["suspendedBecause"]).to_owned();
         self.questions.push(cause);
         self.ask_officers().await;
     }
