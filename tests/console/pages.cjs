@@ -275,6 +275,7 @@ const main = async () => {
     refused: await waiting("REFUSED"),
     border: "/console/border",
     manifest: "/console/manifest",
+    declaration: "/console/declaration",
     officer: "/console/cases?state=OFFICER",
     desk: "/console/desk",
     batches: "/console/batches",

@@ -10,6 +10,7 @@ mod console_walk;
 mod contradictions;
 mod corrections;
 mod customs;
+mod declarations;
 mod dishonest;
 mod documented;
 mod dossiers;

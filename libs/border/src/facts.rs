@@ -15,7 +15,7 @@ use crate::wire::{encode_comparisons, encode_verdict, identify_car};
 pub enum Occasion {
     /// Anybody verifies one certificate.
     Verification,
-    /// Customs checks a certificate by its id.
+    /// Customs checks a certificate by its id, or as a car of a declaration.
     Check,
     /// The certificate is a line of a ship's manifest.
     Manifest,
@@ -33,6 +33,11 @@ pub enum CarMatch {
 }
 
 impl CarMatch {
+    /// The match that these comparisons show.
+    pub fn from_report(comparisons: &[Comparison]) -> Self {
+        Self::from_comparisons(&encode_comparisons(comparisons))
+    }
+
     fn from_comparisons(comparisons: &[pb::Comparison]) -> Self {
         match identify_car(comparisons) {
             CarIdentity::Same => Self::Same,
@@ -155,35 +160,6 @@ impl BorderFacts {
         }
     }
 
-    /// Reads a check. Its findings are not among its fields.
-    pub fn from_check(check: &pb::CertificateCheck, certificate: &pb::Certificate) -> Self {
-        let mut remarks = list_remarks(&[], &certificate.warnings, certificate.headline.as_ref());
-        remarks.extend((!certificate.conditions.is_empty()).then_some(Reason::Conditions));
-
-        let has_exited = certificate
-            .sources
-            .as_ref()
-            .is_some_and(|sources| sources.exit() != pb::sources::Recorder::Unspecified);
-        let progress = match check.verdict() {
-            Verdict::Used if has_exited => Progress::OnItsWay,
-            Verdict::Used => Progress::AwaitsExit,
-            Verdict::Valid if certificate.reservation.is_some() => Progress::OwnReservation,
-            _ => Progress::NotCleared,
-        };
-        Self {
-            occasion: Occasion::Check,
-            side: Side::Export,
-            verdict: check.verdict(),
-            headline: Some(
-                read_headline(certificate.headline.as_ref(), certificate.simulated).kind,
-            ),
-            car: CarMatch::from_comparisons(&check.comparisons),
-            issuer: IssuerReach::Answered,
-            progress,
-            remarks,
-        }
-    }
-
     /// Reads a line of a manifest. Its findings are not among its fields.
     pub(crate) fn from_manifest_line(
         line: &pb::ManifestLine,
@@ -231,7 +207,7 @@ impl BorderFacts {
                 )
                 .kind
             }),
-            car: CarMatch::from_comparisons(&encode_comparisons(&report.comparisons)),
+            car: CarMatch::from_report(&report.comparisons),
             issuer,
             progress: of_issuer
                 .as_ref()
@@ -272,6 +248,11 @@ impl BorderFacts {
     /// Adds the findings about the car. One of them may say that they could not be read.
     pub fn add_findings(&mut self, findings: &[CarFinding]) {
         self.remarks.extend(list_remarks_of_findings(findings));
+    }
+
+    /// Like [`Self::add_findings`], for the issuer's own record of one finding.
+    pub fn add_finding(&mut self, kind: FindingKind) {
+        self.remarks.push(read_finding(kind));
     }
 
     /// Adds the outcome of the signed decision.
@@ -325,8 +306,12 @@ fn read_test_refusal(code: &str) -> Option<Reason> {
 fn list_remarks_of_findings(findings: &[CarFinding]) -> impl Iterator<Item = Reason> {
     findings
         .iter()
-        .map(|finding| match FindingKind::from_code(&finding.kind) {
-            FindingKind::NotChecked => Reason::RecordsUnread,
-            _ => Reason::Findings,
-        })
+        .map(|finding| read_finding(FindingKind::from_code(&finding.kind)))
+}
+
+fn read_finding(kind: FindingKind) -> Reason {
+    match kind {
+        FindingKind::NotChecked => Reason::RecordsUnread,
+        _ => Reason::Findings,
+    }
 }

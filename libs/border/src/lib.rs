@@ -6,6 +6,7 @@
 
 mod decide;
 mod decision;
+pub mod declaration;
 mod facts;
 pub mod headline;
 mod reason;
@@ -19,3 +20,4 @@ pub use decision::{Decision, Signal, StatedReason};
 pub use facts::{BorderFacts, CarMatch, IssuerReach, Occasion, Progress, is_mistyped_vin};
 pub use reason::{Reason, Severity};
 pub use ship::{ShipDecision, list_facts_of_lines};
+pub use tongguan_api::clearance::v1::{Side, Verdict};

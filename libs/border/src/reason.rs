@@ -64,6 +64,18 @@ reasons! {
     VinWithoutCertificate "VIN_WITHOUT_CERTIFICATE" Stop "border-reason-vin-without-certificate";
     VinNotOnManifest "VIN_NOT_ON_MANIFEST" Stop "border-reason-vin-not-on-manifest";
     VinTwice "VIN_TWICE" Stop "border-reason-vin-twice";
+    LicenceUnknown "LICENCE_UNKNOWN" Stop "border-reason-licence-unknown";
+    LicenceAmbiguous "LICENCE_AMBIGUOUS" Stop "border-reason-licence-ambiguous";
+    ExporterDiffers "EXPORTER_DIFFERS" Stop "border-reason-exporter-differs";
+    DestinationDiffers "DESTINATION_DIFFERS" Stop "border-reason-destination-differs";
+    CommodityCodeDiffers "COMMODITY_CODE_DIFFERS" Stop "border-reason-commodity-code-differs";
+    QuantityDiffers "QUANTITY_DIFFERS" Stop "border-reason-quantity-differs";
+    OtherDeclaration "OTHER_DECLARATION" Stop "border-reason-other-declaration";
+    NumberUsed "NUMBER_USED" Stop "border-reason-number-used";
+    NotOnLicence "NOT_ON_LICENCE" Stop "border-reason-not-on-licence";
+    NotDeclared "NOT_DECLARED" Stop "border-reason-not-declared";
+    NoCertificate "NO_CERTIFICATE" Stop "border-reason-no-certificate";
+    AlreadyCleared "ALREADY_CLEARED" Stop "border-reason-already-cleared";
 
     NotChecked "NOT_CHECKED" Unsettled "border-reason-not-checked";
     TheftNotChecked "THEFT_NOT_CHECKED" Unsettled "border-reason-theft-not-checked";
@@ -73,6 +85,8 @@ reasons! {
     OpenDifference "OPEN_DIFFERENCE" Unsettled "border-reason-open-difference";
     MissesLastDay "MISSES_LAST_DAY" Unsettled "border-reason-misses-last-day";
     LeftBehind "LEFT_BEHIND" Unsettled "border-reason-left-behind";
+    NotReserved "NOT_RESERVED" Unsettled "border-reason-not-reserved";
+    NotCleared "NOT_CLEARED" Unsettled "border-reason-not-cleared";
 
     TestCertificate "TEST_CERTIFICATE" Doubt "border-reason-test-certificate";
     NoAuthorityKnown "NO_AUTHORITY_KNOWN" Doubt "border-reason-no-authority-known";
@@ -87,6 +101,8 @@ reasons! {
     OtherColourSeen "OTHER_COLOUR_SEEN" Doubt "border-reason-other-colour-seen";
     LastDayMoved "LAST_DAY_MOVED" Doubt "border-reason-last-day-moved";
     LicenceUsed "LICENCE_USED" Doubt "border-reason-licence-used";
+    NumberReserved "NUMBER_RESERVED" Doubt "border-reason-number-reserved";
+    LicencePartlyUsed "LICENCE_PARTLY_USED" Doubt "border-reason-licence-partly-used";
     TokenNotAccepted "TOKEN_NOT_ACCEPTED" Doubt "border-reason-token-not-accepted";
     OtherWarning "OTHER_WARNING" Doubt "border-reason-other-warning";
 

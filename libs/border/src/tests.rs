@@ -253,48 +253,54 @@ fn some_facts_decide_by_the_side() {
 
 #[test]
 fn check_needs_no_comparison_for_its_next_call_and_names_the_exit() {
-    for (verdict, changes, expected) in [
+    use Progress::{AwaitsExit, NotCleared, OnItsWay, OwnReservation};
+
+    for (verdict, progress, remark, expected) in [
         (
             Verdict::Valid,
-            json!({}),
+            NotCleared,
+            None,
             "doubt CAR_NOT_COMPARED > ReserveCertificate",
         ),
         (
             Verdict::Valid,
-            json!({ "reservation": {} }),
+            OwnReservation,
+            None,
             "doubt CAR_NOT_COMPARED > ConsumeCertificate",
         ),
-        (Verdict::Used, json!({}), "stop USED > RecordExit"),
+        (Verdict::Used, AwaitsExit, None, "stop USED > RecordExit"),
         (
             Verdict::Used,
-            warning("OPEN_DIFFERENCE"),
+            AwaitsExit,
+            Some(Reason::OpenDifference),
             "stop USED OPEN_DIFFERENCE > RecordExit",
         ),
         (
             Verdict::Used,
-            warning("MISSES_LAST_DAY"),
+            AwaitsExit,
+            Some(Reason::MissesLastDay),
             "stop USED MISSES_LAST_DAY",
         ),
         (
             Verdict::Used,
-            warning("BANNED_AFTER_USE"),
+            AwaitsExit,
+            Some(Reason::BannedAfterUse),
             "stop BANNED_AFTER_USE USED",
         ),
-        (
-            Verdict::Used,
-            json!({ "sources": { "exit": "RECORDER_AUTHORITY" } }),
-            "stop USED",
-        ),
+        (Verdict::Used, OnItsWay, None, "stop USED"),
     ] {
-        let check = pb::CertificateCheck {
-            verdict: verdict.into(),
-            ..Default::default()
+        let facts = BorderFacts {
+            occasion: Occasion::Check,
+            side: Side::Export,
+            verdict,
+            headline: Some(HeadlineKind::RecordedByAuthority),
+            car: CarMatch::Unconfirmed,
+            issuer: IssuerReach::Answered,
+            progress,
+            remarks: Vec::from_iter(remark),
         };
 
-        let (decision, next_call) = decide_at_border(&BorderFacts::from_check(
-            &check,
-            &parse("Certificate", changes),
-        ));
+        let (decision, next_call) = decide_at_border(&facts);
 
         assert_eq!(summarize(&decision, next_call), expected);
     }

@@ -44,7 +44,7 @@ pub fn encode_decision_without_texts(decision: &Decision) -> pb::BorderDecision 
 }
 
 /// Reads a decision. A signal that is unknown, or graver than its reasons, stops the car.
-pub(crate) fn decode_decision(message: &pb::BorderDecision) -> Decision {
+pub fn decode_decision(message: &pb::BorderDecision) -> Decision {
     let decode_reason = |stated: &pb::BorderReason| {
         Reason::from_code(&stated.code)
             .filter(|known| known.severity() == decode_severity(stated.severity()))

@@ -1,5 +1,7 @@
 //! Errors of clearance, with their gRPC codes, reasons and details.
 
+use std::collections::BTreeSet;
+
 use tongguan_api::common::v1::ErrorReason;
 use tongguan_certificate as certificate;
 use tongguan_files::media::FileRefusal;
@@ -241,6 +243,12 @@ pub enum Error {
     LicenceRule {
         /// All problems found.
         problems: Vec<FieldFault>,
+    },
+    /// A step of an export declaration is refused for all its cars.
+    #[error("the declaration is refused, and no car was changed: {}", join_codes(.faults))]
+    DeclarationRefused {
+        /// All faults, each with the code of its reason at the border.
+        faults: Vec<Violation>,
     },
     /// The certificate does not allow the step.
     #[error(transparent)]
@@ -516,6 +524,9 @@ impl Error {
             }
             Self::BatchRule { .. } => (Code::FailedPrecondition, ErrorReason::BatchRule),
             Self::LicenceRule { .. } => (Code::FailedPrecondition, ErrorReason::LicenceRule),
+            Self::DeclarationRefused { .. } => {
+                (Code::FailedPrecondition, ErrorReason::DeclarationRefused)
+            }
             Self::Certificate(refusal) => {
                 (Code::FailedPrecondition, error_reason_of_refusal(refusal))
             }
@@ -624,7 +635,9 @@ impl Failure for Error {
 
         match self {
             Self::Invalid(invalid) => invalid.violations(),
-            Self::PaperIncomplete { missing } => missing.clone(),
+            Self::PaperIncomplete { missing: faults } | Self::DeclarationRefused { faults } => {
+                faults.clone()
+            }
             Self::BatchRule { problems } => of_faults("case_ids", problems),
             Self::LicenceRule { problems } => of_faults("licence", problems),
             Self::PaperNotOffered { problems } => of_conditions("case_ids", problems),
@@ -702,4 +715,10 @@ impl From<Error> for Status {
 fn join_faults(faults: &[FieldFault]) -> String {
     let descriptions: Vec<String> = faults.iter().map(ToString::to_string).collect();
     descriptions.join("; ")
+}
+
+/// Each code once, because twenty cars often have the same fault.
+fn join_codes(faults: &[Violation]) -> String {
+    let codes: BTreeSet<&str> = faults.iter().map(|fault| fault.reason.as_str()).collect();
+    Vec::from_iter(codes).join(", ")
 }

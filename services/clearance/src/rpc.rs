@@ -18,6 +18,8 @@ use crate::cases::rpc::{document_files, watch};
 use crate::cases::service::callers::RecordId;
 use crate::cases::service::findings::Disclosure;
 use crate::certificates::rpc::verification;
+use crate::certificates::wire::declaration;
+use crate::certificates::wire::warnings::encode_reason;
 use crate::papers::wire::encode_reviewed_batch;
 use crate::services::Services;
 use crate::trade::wire::application::encode_application;
@@ -231,7 +233,10 @@ methods! {
         };
         record_exit(pb::RecordExitRequest) changes Case(case_id) -> pb::Case => {
             let case = services.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
-            licences::wire::encode_case_with_warnings(services.cases.present_case(caller, case).await)
+            let conflicts = services.certificates.warn_after_exit(&caller.tenant, &case).await;
+            let mut case = licences::wire::encode_case_with_warnings(services.cases.present_case(caller, case).await);
+            case.warnings.extend(conflicts.into_iter().map(encode_reason));
+            case
         };
         correct_exit(pb::CorrectExitRequest) changes Case(case_id) -> pb::Case => {
             let case = services.certificates.correct_exit(caller, certificates::wire::decode_exit_correction(request)?).await?;
@@ -294,7 +299,8 @@ methods! {
             certificates::rpc::get_certificate(&services.certificates, caller, request).await?;
         list_certificates(pb::ListCertificatesRequest) -> pb::ListCertificatesResponse => {
             let filter = certificates::wire::decode_certificate_filter(&request)?;
-            services.certificates.find_certificates(caller, filter, &request.page_token, request.page_size).await?
+            let page = services.certificates.find_certificates(caller, filter, &request.page_token, request.page_size).await?;
+            certificates::wire::encode_found_certificates(page, services.certificates.is_office_abroad(caller))
         };
         check_certificate(pb::CheckCertificateRequest) -> pb::CertificateCheck => {
             // A check is always a look, and a change only if it compares the car.
@@ -307,8 +313,13 @@ methods! {
             checked.next.retain(|rpc| certificates::rpc::is_method_allowed(caller, rpc));
             checked
         };
-        reserve_certificate(pb::ReserveCertificateRequest) changes Certificate(certificate_id) -> pb::Reservation =>
-            services.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
+        reserve_certificate(pb::ReserveCertificateRequest) changes Certificate(certificate_id) -> pb::Reservation => {
+            let issued = services.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
+            let conflicts = services.certificates.warn_after_reservation(&caller.tenant, &issued).await;
+            let mut reservation = pb::Reservation::from(issued);
+            reservation.warnings.extend(conflicts.into_iter().map(encode_reason));
+            reservation
+        };
         consume_certificate(pb::ConsumeCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate => {
             let used = services.certificates.consume_certificate(caller, certificates::wire::decode_consume_request(request)?).await?;
             pb::Certificate { next_call: "RecordExit".to_owned(), ..used.into() }
@@ -335,6 +346,17 @@ methods! {
         };
         report_import(pb::ReportImportRequest) -> pb::Export =>
             services.verifications.report_import(caller, certificates::wire::decode_import_report(request)?).await?;
+
+        check_export_declaration(pb::CheckExportDeclarationRequest) -> pb::DeclarationStatus =>
+            services.certificates.take_declaration_step(caller, declaration::decode_check(request)?).await?;
+        reserve_export_declaration(pb::ReserveExportDeclarationRequest) -> pb::DeclarationStatus =>
+            services.certificates.take_declaration_step(caller, declaration::decode_reservation(request)?).await?;
+        clear_export_declaration(pb::ClearExportDeclarationRequest) -> pb::DeclarationStatus =>
+            services.certificates.take_declaration_step(caller, declaration::decode_clearance(request)?).await?;
+        cancel_export_reservation(pb::CancelExportReservationRequest) -> pb::DeclarationStatus =>
+            services.certificates.take_declaration_step(caller, declaration::decode_cancellation(request)?).await?;
+        record_declaration_exit(pb::RecordDeclarationExitRequest) -> pb::DeclarationStatus =>
+            services.certificates.take_declaration_step(caller, declaration::decode_exit(request)?).await?;
 
         create_subscription(pb::CreateSubscriptionRequest) -> pb::Subscription =>
             services.supervision.create_subscription(caller, supervision::wire::decode_subscription(request)?).await?;

@@ -185,6 +185,7 @@ addresses! {
     ConsumeCertificate(certificate) = "/console/certificates/{certificate}/consume";
     ReleaseReservation(certificate) = "/console/certificates/{certificate}/release";
     Manifest = "/console/manifest";
+    Declaration = "/console/declaration";
     TakeBackArrival(certificate) = "/console/certificates/{certificate}/take-back-arrival";
     Exits = "/console/exits";
     ReportExits = "/console/exits/report";

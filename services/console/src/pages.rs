@@ -10,6 +10,7 @@ mod case_actions;
 mod cases;
 mod columns;
 mod context;
+mod declaration;
 mod deliveries;
 mod document_files;
 mod exporter;
@@ -149,6 +150,8 @@ fn user_routes() -> Routes {
         .small_form(border::reserve_certificate, fields::reservation)
         .small_form(border::consume_certificate, fields::consumption)
         .small_form(border::release_reservation, fields::release)
+        .get(declaration::show_declaration)
+        .post(declaration::show_declaration)
         .get(manifest::show_manifest_form)
         .post(manifest::verify_ship_manifest)
         // Integrators

@@ -3,6 +3,7 @@
 pub mod application;
 pub mod bulk;
 mod case_watcher;
+pub(crate) mod declaration;
 mod files;
 pub(crate) mod sale;
 pub(crate) mod scans;

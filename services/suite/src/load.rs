@@ -5,6 +5,7 @@ pub(crate) mod calendar;
 mod certificates;
 pub mod charge_cost;
 pub mod checks;
+pub mod declaration;
 pub mod fleet;
 pub mod jobs;
 pub mod manifest;

@@ -77,6 +77,11 @@ const EXEMPT: [(&str, &[&str]); 14] = [
     (
         "it needs a certificate, and issues none",
         &[
+            "CheckExportDeclaration",
+            "ReserveExportDeclaration",
+            "ClearExportDeclaration",
+            "CancelExportReservation",
+            "RecordDeclarationExit",
             "ConsumeCertificate",
             "ReleaseReservation",
             "CorrectDeclaration",

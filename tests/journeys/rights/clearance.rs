@@ -13,7 +13,7 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 41] = [
+const ELSEWHERE: [&str; 46] = [
     "ReadDocumentPage",
     "MatchScans",
     "ListUnusedFiles",
@@ -39,6 +39,11 @@ const ELSEWHERE: [&str; 41] = [
     "CreateSubscription",
     "ListSubscriptions",
     "DeleteSubscription",
+    "CheckExportDeclaration",
+    "ReserveExportDeclaration",
+    "ClearExportDeclaration",
+    "CancelExportReservation",
+    "RecordDeclarationExit",
     "RecordArrival",
     "TakeBackArrival",
     "ReportImport",

@@ -32,6 +32,7 @@ licence-other-colour-seen = An officer saw another colour than the certificate's
 licence-last-day-moved = The destination admits this car only if it leaves China by { $day }, which is earlier than the day on its certificate.
 licence-misses-last-day = The destination admits this car only if it leaves China by { $day }, but its departure is later.
 licence-vin-mistyped = The VIN that was typed does not have 17 characters, so it is mistyped. Read it again. It is not recorded as a difference.
+licence-own-tenant-only = Only your own tenant was searched, so an empty list says nothing about a car. Verify the QR code of its certificate.
 licence-token-not-accepted = Your token was not accepted, so this is the answer that anybody gets. Nothing was recorded in your name.
 licence-fact-displaced = { $fact }: { $entered } was entered, but { $counting } counts. The registry, the company and the contract come before a car, and an admitted bar always counts.
 licence-car-field = { $field ->

@@ -90,6 +90,7 @@ refusal-vehicle-exported = The car has left China, or has a valid certificate in
 refusal-other-car = The certificate is genuine, but this car differs from it. Compare again with the right car, or state why this car may pass.
 refusal-not-an-authority = Only offices of authorities can subscribe; you receive the events of your own cases without it. For an office, ask the operator to record it as an authority.
 refusal-other-destination = The certificate is for another country; its issuer and the exporter were told. For a car in transit, leave the arrival to the customs of its destination.
+refusal-declaration-refused = The declaration was refused, and no car was changed. Check it to see the reasons.
 refusal-reported-stolen = The car was reported stolen in China after its export. Hold the car, and report the result.
 refusal-authority-required = Officers of the exporter's own organisation may not decide this. Ask an officer of an authority.
 refusal-new-document-required = No new document supports the export, although the car was stopped, a value was changed in the exporter's favour, or you decide alone on a damaged car. Upload and attach a new document, then decide again.

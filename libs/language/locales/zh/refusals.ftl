@@ -88,6 +88,7 @@ refusal-vehicle-exported = 该车已出境，或在其他业务中持有有效�
 refusal-other-car = 证书真实，但车辆与证书不符。请用正确的车辆重新核对，或说明放行理由。
 refusal-not-an-authority = 只有主管部门可以订阅；您无需订阅即可收到本企业业务的事件。如为主管部门，请联系运维人员登记。
 refusal-other-destination = 该证书的目的国是其他国家，已通知签发方和出口企业。如为过境车辆，请由目的国海关登记到达。
+refusal-declaration-refused = 报关单被拒绝，车辆均未变更。请核验报关单以查看原因。
 refusal-reported-stolen = 该车出口后在中国被报盗抢。请扣留车辆并报告处理结果。
 refusal-authority-required = 出口企业所属单位的人员无权对此作出决定。请联系主管部门的经办人员。
 refusal-new-document-required = 该车曾被拦停、有数据作了有利于出口企业的修改，或由经办人独自审定受损车辆，但没有新单证支持出口。请上传新单证的文件后重新审定。

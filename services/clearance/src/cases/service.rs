@@ -539,6 +539,11 @@ impl Cases {
                     &event.kind,
                     &mut event.reason,
                 );
+                // Webhooks pass no filter at the border, so an office abroad must not get these here.
+                if !self.config.authorities.contains(&caller.tenant) {
+                    event.vin.clear();
+                    event.declaration.clear();
+                }
                 (tokens.encode_position(position), event)
             })
             .collect())

@@ -83,6 +83,17 @@ pub(crate) struct AuditEvent {
     pub(crate) reason: String,
     /// The certificate concerned, if the case itself no longer names it.
     pub(crate) certificate: Option<Uuid>,
+    /// `None` if the change left the certificate as it was.
+    pub(crate) saved: Option<SavedCertificate>,
+}
+
+/// A certificate after a change, for the event of that change.
+#[derive(Debug, Clone)]
+#[must_use = "the event of the change tells customs about the certificate"]
+pub(crate) struct SavedCertificate {
+    pub(crate) state: &'static str,
+    /// The export declaration for which it is reserved or used, or was until this change.
+    pub(crate) declaration: Option<String>,
 }
 
 impl AuditEvent {
@@ -95,6 +106,14 @@ impl AuditEvent {
             kind,
             reason: reason.to_owned(),
             certificate: None,
+            saved: None,
+        }
+    }
+
+    pub(crate) fn with_saved(self, saved: SavedCertificate) -> Self {
+        Self {
+            saved: Some(saved),
+            ..self
         }
     }
 

@@ -7,6 +7,7 @@ mod border_facts;
 pub(crate) mod check;
 mod conditions;
 mod corrections;
+pub(crate) mod declaration;
 mod exit_corrections;
 pub(crate) mod exits;
 pub(crate) mod find;
@@ -14,9 +15,11 @@ pub(crate) mod import;
 pub(crate) mod issue;
 mod late_exit;
 mod lookup;
+mod moves;
 mod printing;
 pub(crate) mod requests;
 mod reservations;
+mod rivals;
 pub(crate) mod sources;
 pub(crate) mod standing;
 mod taking_back;
@@ -33,14 +36,12 @@ use tongguan_certificate::{
 use tongguan_vocabulary::{Clock, Ids};
 use uuid::Uuid;
 
-use crate::cases::domain::{Case, Event};
+use crate::cases::domain::Case;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
-use crate::cases::store::{AuditEvent, CaseStore};
-use crate::certificates::domain::approved;
-use crate::certificates::domain::car::Witness;
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState, Reservation};
+use crate::cases::store::CaseStore;
+use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::issuer::{Issuer, SignedStatusList};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
 use crate::config::Config;
@@ -181,37 +182,11 @@ impl Certificates {
             )
         };
 
-        let reservation = Reservation {
-            id: self.ids.next(),
-            holder: reservations::holder_name(caller).to_owned(),
-            organisation: caller.organisation.is_some(),
-            movement,
-            until: context.at + duration,
-            since: context.at,
-        };
-
+        let mover = self.mover(caller, context.at);
+        let reservation = mover.new_reservation(self.ids.next(), &movement, duration);
         let holder = reservation.holder.clone();
-        let witness = self.witness_of(caller);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            let comparisons = compare_with_car(issued, &input.seen)?;
-            let (border, car) = (&mut issued.border, &mut issued.car);
-            border.record_comparison(car, &comparisons, witness, case.version + 1);
-            border.pass_reservation(car, witness == Witness::Authority, &input.override_reason)?;
-
-            let reservation = reservation.clone().limited_to_expiry(issued.expires_at);
-            approved::reserve(
-                approval.as_ref(),
-                &mut issued.state,
-                case,
-                reservation.clone(),
-            )?;
-            case.record_customs_values(&input.customs_office, &input.consignment);
-
-            let why = match input.override_reason.as_str() {
-                "" => reservation.movement,
-                reason => format!("{}: {reason}", reservation.movement),
-            };
-            Ok(AuditEvent::with_reason("RESERVED", &why))
+            mover.reserve(issued, case, approval.as_ref(), reservation.clone(), &input)
         };
 
         let result = self
@@ -250,12 +225,8 @@ impl Certificates {
         let approval = self.approve_or_suspend(caller, id).await?;
 
         let context = self.callers.change_context(caller);
-        let CustomsInput {
-            seen,
-            override_reason,
-            ..
-        } = input;
-        let hashed_fields = (id, reservation, &override_reason);
+        let seen = &input.seen;
+        let hashed_fields = (id, reservation, &input.override_reason);
         // If nothing was read on the car, that is left out of the request's hash, so that it equals the one that earlier versions
         // stored.
         let idempotency = if seen.is_empty() {
@@ -270,36 +241,20 @@ impl Certificates {
                 caller,
                 "ConsumeCertificate",
                 &request_id,
-                &(hashed_fields, &seen),
+                &(hashed_fields, seen),
             )
         };
 
-        let witness = self.witness_of(caller);
+        let mover = self.mover(caller, context.at);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            issued
-                .state
-                .ensure_not_reserved_by_other_organisation(caller.organisation.as_deref())?;
-            approved::consume(
-                approval.as_ref(),
-                &mut issued.state,
-                case,
-                reservation,
-                &self.config.deregistration_reminder_days,
-                context.at,
-            )?;
-
-            let comparisons = compare_with_car(issued, &seen)?;
-            let (border, car) = (&mut issued.border, &mut issued.car);
-            border.record_comparison(car, &comparisons, witness, case.version + 1);
-            border.pass_use(car, witness == Witness::Authority, &override_reason)?;
-            Ok(AuditEvent::with_reason("CONSUMED", &car.overridden))
+            mover.consume(issued, case, approval.as_ref(), reservation, &input)
         };
 
         let result = self
             .store
             .change_certificate(&idempotency, &context, id, &change)
             .await;
-        self.note_refused_car(caller, id, &seen, result).await
+        self.note_refused_car(caller, id, seen, result).await
     }
 
     /// Ends a reservation without using the certificate, which can then be reserved again.
@@ -324,17 +279,9 @@ impl Certificates {
             &hashed_fields,
         );
 
-        let is_authority = caller.is_authority_officer(&self.config.authorities);
+        let mover = self.mover(caller, context.at);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            issued
-                .state
-                .ensure_not_reserved_by_other_organisation(caller.organisation.as_deref())?;
-            issued.state = issued.state.release(reservation)?;
-            issued
-                .border
-                .ensure_may_change_reservation_or_use(is_authority)?;
-            case.apply_event(Event::Release)?;
-            Ok(AuditEvent::with_reason("RELEASED", &reason))
+            mover.release(issued, case, reservation, &reason)
         };
 
         self.store

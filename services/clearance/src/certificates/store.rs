@@ -9,6 +9,7 @@ mod late_exit;
 mod list_prefixes;
 pub(crate) mod log;
 mod lost_indexes;
+pub(crate) mod moves;
 mod settled;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -33,13 +34,12 @@ use crate::cases::store::case::{TrackedCase, lock_case};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_case;
-use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, answer_once};
+use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, SavedCertificate, answer_once};
 use crate::certificates::domain::car::{Arrival, BorderRecord, CarComparison};
 use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::error::Error;
 use crate::failpoints::transaction;
-use crate::licences::store::record_customs_clearance;
 
 const SELECT_CERTIFICATE: &str = "
     select body, cose
@@ -279,42 +279,6 @@ impl CertificateStore {
         }
     }
 
-    /// Changes a certificate and its case together.
-    pub(crate) async fn change_certificate(
-        &self,
-        idempotency: &IdempotentRequest,
-        context: &ChangeContext,
-        id: Uuid,
-        change: CertificateChange<'_>,
-    ) -> Result<IssuedCertificate, Error> {
-        answer_once!("certificate", self.db, idempotency, |tx| {
-            let (mut tracked, mut issued) =
-                lock_case_and_certificate(tx, &context.tenant, id).await?;
-            issued.state = issued.state.as_of(context.at, issued.expires_at);
-            let before = issued.state.as_str();
-            let event = change(&mut issued, &mut tracked.case)?;
-            ensure_may_reserve_or_use(tx, before, &issued.state).await?;
-
-            if let (Some(batch), Some(declaration)) =
-                (tracked.case.batch, issued.state.declaration_number())
-            {
-                record_customs_clearance(
-                    tx,
-                    self.format,
-                    context,
-                    batch,
-                    declaration,
-                    tracked.case.is_certificate_used,
-                )
-                .await?;
-            }
-
-            save_certificate(tx, self.format, context, &issued).await?;
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
-            issued
-        })
-    }
-
     /// Changes a case together with its live certificate, if it has one.
     pub(crate) async fn change_case_and_certificate(
         &self,
@@ -334,10 +298,12 @@ impl CertificateStore {
             }
 
             let before = issued.as_ref().map_or("", |issued| issued.state.as_str());
-            let event = change(&mut tracked.case, issued.as_mut())?;
+            let mut event = change(&mut tracked.case, issued.as_mut())?;
             if let Some(issued) = &issued {
-                ensure_may_reserve_or_use(tx, before, &issued.state).await?;
-                save_certificate(tx, self.format, context, issued).await?;
+                if is_reservation_or_use(before, &issued.state) {
+                    ensure_released(tx).await?;
+                }
+                event = event.with_saved(save_certificate(tx, self.format, context, issued).await?);
             }
             write_case(tx, self.format, context, &mut tracked, event, None).await?;
             tracked.case
@@ -359,7 +325,8 @@ impl CertificateStore {
                 .ok_or(Error::CertificateNotFound { id })?;
 
             let event = change(&mut issued, &mut tracked.case)?;
-            save_certificate(tx, self.format, context, &issued).await?;
+            let event =
+                event.with_saved(save_certificate(tx, self.format, context, &issued).await?);
             write_case(tx, self.format, context, &mut tracked, event, Some(claim)).await
         })
     }
@@ -393,7 +360,8 @@ impl CertificateStore {
             let (mut tracked, mut issued) =
                 lock_case_and_certificate(tx, &context.tenant, id).await?;
             let event = change(&mut issued, &mut tracked.case)?;
-            save_certificate(tx, self.format, context, &issued).await?;
+            let event =
+                event.with_saved(save_certificate(tx, self.format, context, &issued).await?);
             write_case(tx, self.format, context, &mut tracked, event, None).await?;
             issued
         })
@@ -469,34 +437,35 @@ pub(crate) async fn lock_case_and_certificate(
     Ok((tracked, issued))
 }
 
-/// Fails if a change reserves or uses a certificate on a restored copy that is not released.
-async fn ensure_may_reserve_or_use(
-    tx: &mut Tx,
-    before: &str,
-    after: &CertificateState,
-) -> Result<(), Error> {
-    if after.as_str() != before
+/// True for a change that a restored copy may not make until it is released.
+fn is_reservation_or_use(before: &str, after: &CertificateState) -> bool {
+    after.as_str() != before
         && matches!(
             after,
             CertificateState::Reserved { .. } | CertificateState::Used { .. }
         )
-    {
-        ensure_released(tx).await?;
-    }
-    Ok(())
 }
 
-/// Stores the changed state and notes of an issued certificate. Fails if its row does not exist.
+/// Stores the changed state and notes of an issued certificate. Returns what the event of this change
+/// says about it. Fails if its row does not exist.
 pub(crate) async fn save_certificate(
     tx: &mut Tx,
     format: StorageFormat,
     context: &ChangeContext,
     issued: &IssuedCertificate,
-) -> Result<(), Error> {
+) -> Result<SavedCertificate, Error> {
     const SAVE: &str = "
         update certificates
         set state = $3, live = $4, version = version + 1, body = $5, cose = $6, updated_at = $7
         where tenant_id = $1 and id = $2 and state <> 'DISCARDED'";
+
+    // Customs must learn which declaration a release or a revocation concerns.
+    let declaration = match issued.state.declaration_number() {
+        Some(number) => Some(number.to_owned()),
+        None => read_certificate(tx, &context.tenant, issued.id)
+            .await?
+            .and_then(|stored| stored.state.declaration_number().map(str::to_owned)),
+    };
 
     let rows = execute!(&mut *tx, |connection| sqlx::query(SAVE)
         .bind(context.tenant.as_str())
@@ -511,7 +480,10 @@ pub(crate) async fn save_certificate(
         .execute(&mut **connection))?;
 
     if rows == 1 {
-        Ok(())
+        Ok(SavedCertificate {
+            state: issued.state.as_str(),
+            declaration,
+        })
     } else {
         Err(Error::CertificateNotFound { id: issued.id })
     }

@@ -3,6 +3,7 @@
 mod alerts;
 mod background;
 mod border;
+pub(crate) mod declaration;
 mod exits;
 mod next_step;
 mod verified;
@@ -11,9 +12,8 @@ pub(crate) mod warnings;
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_border::wire::{encode_comparisons, encode_decision, identify_car};
-use tongguan_border::{BorderFacts, NextCall, decide_at_border};
-use tongguan_cars::evidence::encode_findings;
-use tongguan_certificate::{Certificate, MatchResult, SeenOnCar, SignedCheckpoint, TrustBundle};
+use tongguan_border::{NextCall, decide_at_border};
+use tongguan_certificate::{Certificate, SeenOnCar, SignedCheckpoint, TrustBundle};
 use tongguan_rpc::{Invalid, Violations, tag_trace, wire};
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
@@ -35,7 +35,7 @@ pub(crate) use alerts::decode_country;
 pub(crate) use background::{encode_background, encode_headline};
 pub(crate) use border::{
     decode_arrival_to_take_back, decode_certificate_filter, decode_declaration_correction,
-    decode_import_report, decode_undo_use,
+    decode_import_report, decode_undo_use, encode_found_certificates,
 };
 pub(crate) use exits::{
     decode_deregistration, decode_exit, decode_exit_correction, decode_exit_to_take_back,
@@ -76,39 +76,13 @@ pub(crate) fn decode_check_request(
 pub(crate) fn decode_reserve_request(
     message: pb::ReserveCertificateRequest,
 ) -> Result<ReserveRequest, Invalid> {
-    const MAX_RESERVATION: Duration = Duration::hours(72);
-    const MIN_REASON_CHARS: usize = 10;
-
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let certificate_id = decode_traced_certificate_id(&mut violations, &message.certificate_id);
     let movement = violations.text("movement", &message.movement, MAX_MOVEMENT_CHARS);
 
-    let duration = message.hold.map_or(Duration::DAY, |duration| {
-        Duration::new(duration.seconds, duration.nanos)
-    });
-    violations.check(
-        duration > Duration::ZERO && duration <= MAX_RESERVATION,
-        "hold",
-        || FieldFault::out_of_range("1s", "72h", "must be more than 0 and at most 72 hours"),
-    );
-
-    let override_reason = violations.optional_text(
-        "override_reason",
-        &message.override_reason,
-        MAX_OVERRIDE_REASON_CHARS,
-    );
-    let length = override_reason.chars().count();
-    violations.check(
-        length == 0 || length >= MIN_REASON_CHARS,
-        "override_reason",
-        || {
-            FieldFault::too_short(
-                MIN_REASON_CHARS,
-                format!("has {length} characters, at least {MIN_REASON_CHARS} are required"),
-            )
-        },
-    );
+    let duration = decode_hold(&mut violations, message.hold);
+    let override_reason = decode_override_reason(&mut violations, &message.override_reason);
     let input = CustomsInput {
         seen: decode_observed_values(&mut violations, message.seen),
         override_reason,
@@ -132,6 +106,39 @@ pub(crate) fn decode_reserve_request(
         duration,
         input,
     })
+}
+
+/// Decodes how long a reservation lasts.
+fn decode_hold(violations: &mut Violations, hold: Option<pbjson_types::Duration>) -> Duration {
+    const MAX_RESERVATION: Duration = Duration::hours(72);
+
+    let duration = hold.map_or(Duration::DAY, |hold| {
+        Duration::seconds(hold.seconds).saturating_add(Duration::nanoseconds(hold.nanos.into()))
+    });
+    violations.check(
+        duration > Duration::ZERO && duration <= MAX_RESERVATION,
+        "hold",
+        || FieldFault::out_of_range("1s", "72h", "must be more than 0 and at most 72 hours"),
+    );
+    duration
+}
+
+fn decode_override_reason(violations: &mut Violations, text: &str) -> String {
+    const MIN_REASON_CHARS: usize = 10;
+
+    let reason = violations.optional_text("override_reason", text, MAX_OVERRIDE_REASON_CHARS);
+    let length = reason.chars().count();
+    violations.check(
+        length == 0 || length >= MIN_REASON_CHARS,
+        "override_reason",
+        || {
+            FieldFault::too_short(
+                MIN_REASON_CHARS,
+                format!("has {length} characters, at least {MIN_REASON_CHARS} are required"),
+            )
+        },
+    );
+    reason
 }
 
 pub(crate) fn decode_consume_request(
@@ -208,15 +215,12 @@ impl From<IssuedCertificate> for pb::Certificate {
 
 /// Encodes a certificate without its COSE form and QR text.
 pub(crate) fn encode_without_envelope(issued: IssuedCertificate) -> pb::Certificate {
-    use pb::certificate::State;
-    let (state, reason) = match &issued.state {
-        CertificateState::Live => (State::Live, String::new()),
-        CertificateState::Reserved { .. } => (State::Reserved, String::new()),
-        CertificateState::Suspended { reason, .. } => (State::Suspended, reason.clone()),
-        CertificateState::Used { .. } => (State::Used, String::new()),
-        CertificateState::Revoked { reason, .. } => (State::Revoked, reason.clone()),
-        CertificateState::Superseded { .. } => (State::Superseded, String::new()),
-        CertificateState::Expired => (State::Expired, String::new()),
+    let state = encode_state(&issued.state);
+    let reason = match &issued.state {
+        CertificateState::Suspended { reason, .. } | CertificateState::Revoked { reason, .. } => {
+            reason.clone()
+        }
+        _ => String::new(),
     };
     let (superseded_by, reservation) = match &issued.state {
         CertificateState::Superseded { by } => (by.to_string(), None),
@@ -242,6 +246,19 @@ pub(crate) fn encode_without_envelope(issued: IssuedCertificate) -> pb::Certific
         reservation,
         reason,
         ..Default::default()
+    }
+}
+
+fn encode_state(state: &CertificateState) -> pb::certificate::State {
+    use pb::certificate::State;
+    match state {
+        CertificateState::Live => State::Live,
+        CertificateState::Reserved { .. } => State::Reserved,
+        CertificateState::Suspended { .. } => State::Suspended,
+        CertificateState::Used { .. } => State::Used,
+        CertificateState::Revoked { .. } => State::Revoked,
+        CertificateState::Superseded { .. } => State::Superseded,
+        CertificateState::Expired => State::Expired,
     }
 }
 
@@ -276,34 +293,13 @@ impl From<IssuedCertificate> for pb::Reservation {
 
 pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::CertificateCheck {
     let issued = checked.issued;
-    let mut compared = checked.comparisons.iter();
-    let good_verdict = if checked.is_unconfirmed {
-        pb::Verdict::CouldNotCheck
-    } else {
-        pb::Verdict::Valid
-    };
-    let verdict = match issued.state {
-        CertificateState::Suspended { .. } | CertificateState::Revoked { .. } => {
-            pb::Verdict::Revoked
-        }
-        _ if compared.any(|comparison| comparison.result == MatchResult::Differs) => {
-            pb::Verdict::OtherCar
-        }
-        CertificateState::Live => good_verdict,
-        CertificateState::Reserved { .. } if checked.is_own_reservation => good_verdict,
-        CertificateState::Reserved { .. } => pb::Verdict::Reserved,
-        CertificateState::Used { .. } => pb::Verdict::Used,
-        CertificateState::Superseded { .. } => pb::Verdict::Superseded,
-        CertificateState::Expired => pb::Verdict::Expired,
-    };
-
     let background = encode_background(checked.background);
     let mut warnings = warnings::encode_caveats(&checked.caveats);
     warnings.extend(warnings::warn_of_mistyped_vin(&checked.comparisons));
     let comparisons = encode_comparisons(&checked.comparisons);
     let mut check = pb::CertificateCheck {
         car_identity: identify_car(&comparisons).into(),
-        verdict: verdict.into(),
+        verdict: checked.facts.verdict.into(),
         differing_fields: issued.list_differing_fields(),
         override_reason: if checked.caveats.is_stopped() {
             String::new()
@@ -322,11 +318,7 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
         ..encode_without_envelope(issued)
     };
 
-    let mut facts = BorderFacts::from_check(&check, &certificate);
-    facts.add_findings(&encode_findings(checked.findings));
-    facts.add_outcome(checked.outcome);
-    facts.remarks.extend(checked.remarks);
-    let (decision, next_call) = decide_at_border(&facts);
+    let (decision, next_call) = decide_at_border(&checked.facts);
 
     let allowed_call = next_call
         .map(NextCall::name)

@@ -1,5 +1,7 @@
 //! Kills the process around each commit and signature: no answer is lost, no certificate issued twice, the log stays consistent.
 
+mod declaration;
+
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::io::Write as _;
@@ -7,6 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use tongguan_api::clearance::v1 as pb;
+use tongguan_border::declaration::Step;
 use tongguan_certificate::log::audit::audit;
 use tongguan_clearance::failpoints;
 use tongguan_clearance::fsck::fsck;
@@ -378,6 +381,8 @@ async fn export_in_a_child_process_that_is_killed() {
         let never = std::future::pending();
         let outlived: Result<(), _> = tokio::time::timeout(soon, never).await;
         outlived.unwrap();
+    } else if let Some(step) = Step::from_method(step) {
+        run.take_declaration_step(step).await;
     } else {
         Box::pin(run.run_export()).await;
     }
@@ -479,4 +484,16 @@ async fn export_completes_after_a_kill_at_every_fail_point() {
 async fn export_completes_after_a_kill_at_every_fail_point_on_postgresql() {
     let url = tongguan_testkit::databases::postgres_url().await;
     assert_export_survives_every_kill(Some(url)).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn declaration_is_whole_after_a_kill_in_each_step() {
+    declaration::assert_each_step_is_whole_after_a_kill(None).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
+async fn declaration_is_whole_after_a_kill_in_each_step_on_postgresql() {
+    let url = tongguan_testkit::databases::postgres_url().await;
+    declaration::assert_each_step_is_whole_after_a_kill(Some(url)).await;
 }

@@ -19,6 +19,7 @@ mod concurrent_issuers;
 mod contradictions;
 mod customs;
 mod decisions;
+mod declarations;
 mod departure;
 mod document_files;
 mod filing;

@@ -24,6 +24,7 @@ use crate::border::{
     VerificationExt as _,
 };
 use crate::browser_request::BrowserRequest;
+use crate::controls::Form;
 use crate::form::{MultipartForm, read_public_multipart};
 use crate::locale::Locale;
 use crate::page::{Layout, render_page};
@@ -87,6 +88,8 @@ struct VerifyPage {
     is_arrival_taken_back: bool,
     found: Option<VerificationResult>,
     seen: TypedValues,
+    /// The form of a whole declaration, which only a customs officer sees.
+    form: Form,
 }
 
 /// The text of the code, and what was read on the car.
@@ -126,6 +129,7 @@ impl VerifyPage {
             is_arrival_taken_back: false,
             found: None,
             seen: TypedValues::default(),
+            form: super::declaration::build_form(request.language),
         }
     }
 

@@ -87,7 +87,7 @@ fn error_status_schema() -> Value {
                     "reason": {"type": "string", "description": "One of `x-error-catalogue`, which may grow."},
                     "domain": {"type": "string"},
                     "metadata": {"type": "object", "additionalProperties": {"type": "string"}},
-                    "fieldViolations": {"type": "array", "items": {"type": "object", "properties": {"field": {"type": "string"}, "description": {"type": "string"}, "reason": {"type": "string", "description": "One of `x-violation-catalogue`, which may grow. Its arguments are metadata of ErrorInfo, such as `violation-0-max`."}, "localizedMessage": localized_message}}},
+                    "fieldViolations": {"type": "array", "items": {"type": "object", "properties": {"field": {"type": "string"}, "description": {"type": "string"}, "reason": {"type": "string", "description": "One of `x-violation-catalogue`, which may grow; with DECLARATION_REFUSED, the code of a reason at the border. Its arguments are metadata of ErrorInfo, such as `violation-0-max`."}, "localizedMessage": localized_message}}},
                     "violations": {"type": "array", "items": {"type": "object"}},
                     "retryDelay": {"type": "string"},
                     "locale": {"type": "string"},

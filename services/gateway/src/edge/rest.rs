@@ -13,7 +13,7 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderName, Response, StatusCode, header};
 use http_body::Frame;
 use http_body_util::{BodyExt as _, Full, LengthLimitError, Limited, StreamBody};
-use prost_reflect::DynamicMessage;
+use prost_reflect::{DynamicMessage, ReflectMessage as _};
 use serde_json::json;
 use tongguan_rpc::{Body, ErrorReason, Routes};
 use tongguan_vocabulary::FieldFault;
@@ -25,6 +25,7 @@ use super::compress::LiveStreamMarker;
 use super::failure;
 use super::response::{response_with_content_type, with_header};
 use crate::Error;
+use crate::events::wire::write_events_as_json;
 use crate::idempotency::{derive_request_id, shorten_key};
 use crate::readiness::wire::jobs::MORE_ROWS_HEADER;
 use call::MethodResponse;
@@ -175,8 +176,17 @@ fn build_request_message(
     message::json_to_dynamic_message(input, fields)
 }
 
+fn write_json(message: &DynamicMessage) -> serde_json::Result<String> {
+    match message.descriptor().full_name() {
+        "tongguan.gateway.v1.Event" | "tongguan.gateway.v1.ListEventsResponse" => {
+            write_events_as_json(message)
+        }
+        _ => serde_json::to_string(message),
+    }
+}
+
 pub(super) fn json_response(message: &DynamicMessage) -> Response<Body> {
-    match serde_json::to_vec(message) {
+    match write_json(message) {
         Ok(json) => response_with_content_type("application/json", Body::new(Full::from(json))),
         Err(error) => failure::grpc_status_to_http_response(&Status::internal(error.to_string())),
     }
@@ -206,7 +216,7 @@ fn encode_stream_as_json_frames(
         let separator = separator?;
         let encoded = match messages.next().await {
             Some(encoded) => encoded.and_then(|message| {
-                serde_json::to_string(&message).map_err(|error| Status::internal(error.to_string()))
+                write_json(&message).map_err(|error| Status::internal(error.to_string()))
             }),
             None if encoding == StreamEncoding::JsonArray => {
                 // If the opening bracket was never sent, the array is empty.

@@ -84,8 +84,18 @@ fn decode_case_event(event: clearance::CaseEvent) -> FeedEvent {
             Value::from(event.certificate_id.as_str()),
         );
     }
-    if !event.reference.is_empty() {
-        data.insert("reference".to_owned(), Value::from(event.reference));
+    if event.certificate_state() != clearance::certificate::State::Unspecified {
+        let state = event.certificate_state().as_str_name();
+        data.insert("certificate_state".to_owned(), Value::from(state));
+    }
+    for (name, text) in [
+        ("reference", event.reference),
+        ("vin", event.vin),
+        ("declaration", event.declaration_number),
+    ] {
+        if !text.is_empty() {
+            data.insert(name.to_owned(), Value::from(text));
+        }
     }
 
     FeedEvent {

@@ -2,7 +2,10 @@
 
 pub(crate) mod webhooks;
 
+use std::io;
+
 use pbjson_types::Struct;
+use serde::Serialize;
 use serde_json::{Map, Value};
 use tongguan_api::gateway::v1 as pb;
 use tongguan_rpc::{Invalid, PageToken, Violations, wire};
@@ -98,4 +101,27 @@ pub(crate) fn encode_event(event: Event, reader_may_see_vins: bool) -> pb::Event
 
 fn json_object_to_proto_struct(data: Map<String, Value>) -> Struct {
     serde_json::from_value(Value::Object(data)).unwrap_or_default()
+}
+
+/// Writes a message whose only floating-point numbers are in the `data` of events. Protobuf's
+/// `Struct` has no integers, so without this a version would be written as `3.0`.
+pub(crate) fn write_events_as_json(message: &impl Serialize) -> serde_json::Result<String> {
+    struct WholeNumbers;
+
+    impl serde_json::ser::Formatter for WholeNumbers {
+        fn write_f64<W: ?Sized + io::Write>(
+            &mut self,
+            writer: &mut W,
+            value: f64,
+        ) -> io::Result<()> {
+            write!(writer, "{value}")
+        }
+    }
+
+    let mut json = Vec::new();
+    message.serialize(&mut serde_json::Serializer::with_formatter(
+        &mut json,
+        WholeNumbers,
+    ))?;
+    String::from_utf8(json).map_err(serde::ser::Error::custom)
 }

@@ -1,6 +1,6 @@
 //! `tongguan demo`: takes the sample dossiers through all steps and compares the results with the expected ones.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::slice;
 use std::time::Instant;
 
@@ -149,7 +149,15 @@ impl DemoArgs {
             if let Err(error) = applying.await {
                 output::print_notice(&format!("No application waits for the officer: {error}"));
             }
-            self.print_welcome(&env, &dossiers[0], &sales);
+            let declaration = match Box::pin(env.declare_licensed_sale(&sales)).await {
+                Ok(Some(declaration)) => Some(files::save_declaration(&declaration, &self.folder)?),
+                Ok(None) => None,
+                Err(error) => {
+                    output::print_notice(&format!("No declaration waits for customs: {error}"));
+                    None
+                }
+            };
+            self.print_welcome(&env, &dossiers[0], &sales, declaration.as_deref());
             Box::pin(env.serve(log_filter)).await?;
         } else {
             env.stop().await;
@@ -181,7 +189,13 @@ impl DemoArgs {
     }
 
     /// Prints the addresses of the running demo, with links and commands for the parties of a dossier.
-    fn print_welcome(&self, env: &DemoEnv, dossier: &Dossier, sales: &[Sale]) {
+    fn print_welcome(
+        &self,
+        env: &DemoEnv,
+        dossier: &Dossier,
+        sales: &[Sale],
+        declaration: Option<&Path>,
+    ) {
         let inspection_body = dossier
             .inspection_body
             .as_ref()
@@ -202,6 +216,12 @@ impl DemoArgs {
             inspection_body,
         ));
         lines.extend(describe_cars_in_the_yard(sales));
+        lines.extend(declaration.map(|path| {
+            format!(
+                "  border  {} is an export declaration that waits for customs",
+                path.display()
+            )
+        }));
         lines.extend(started.suite.simulator.map(|address| {
             format!("  records http://{address}   SIMULATED national maintenance-record system")
         }));

@@ -2,9 +2,10 @@
 
 use std::fs::{self, File, TryLockError};
 use std::io::{self, Write as _};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use tongguan_api::clearance::v1 as clearance;
+use tongguan_api::clearance::v1::declared_car::Car;
 use tongguan_certificate::{Certificate, PrintDetails, qr};
 
 use crate::journey::Outcome;
@@ -133,6 +134,33 @@ pub(super) fn save_certificate(
     fs::write(folder.join(STATUS_LIST_FILE), status_list)?;
     fs::write(folder.join(ROOT_KEY_FILE), hex::encode(&trust.root_key))?;
     Ok(files)
+}
+
+/// Saves a declaration whose cars are named by VIN, as the JSON of `CheckExportDeclaration`.
+pub(super) fn save_declaration(
+    declaration: &clearance::ExportDeclaration,
+    folder: &Path,
+) -> io::Result<PathBuf> {
+    let vins = declaration
+        .cars
+        .iter()
+        .filter_map(|declared| match &declared.car {
+            Some(Car::Vin(vin)) => Some(serde_json::json!({ "vin": vin })),
+            _ => None,
+        });
+    let request = serde_json::json!({ "declaration": {
+        "declarationNumber": declaration.declaration_number,
+        "licenceNumber": declaration.licence_number,
+        "exporterCode": declaration.exporter_code,
+        "destination": declaration.destination,
+        "commodityCode": declaration.commodity_code,
+        "quantity": declaration.quantity,
+        "cars": vins.collect::<Vec<_>>(),
+    } });
+
+    let path = folder.join("declaration.json");
+    fs::write(&path, format!("{request:#}\n"))?;
+    Ok(path)
 }
 
 #[cfg(test)]

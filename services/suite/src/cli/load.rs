@@ -41,6 +41,8 @@ enum Scenario {
     Checks(checks::ChecksArgs),
     /// Verify the certificates of all cars on a ship in one call, ship after ship.
     Manifest(scenarios::ManifestArgs),
+    /// Clear licences of 20 cars, by turns car by car and as a whole declaration.
+    Declaration(scenarios::DeclarationArgs),
     /// Revoke many certificates, each of which customs check right afterwards.
     Revocation(scenarios::RevocationArgs),
     /// Add a rule to a market, and judge every listing again.
@@ -138,6 +140,7 @@ impl LoadArgs {
             Scenario::Year(scenario) => Box::pin(scenario.run()).await,
             Scenario::Auction(scenario) => Box::pin(scenario.run()).await,
             Scenario::Checks(scenario) => Box::pin(scenario.run()).await,
+            Scenario::Declaration(scenario) => Box::pin(scenario.run()).await,
             Scenario::Manifest(scenario) => Box::pin(scenario.run()).await,
             Scenario::Revocation(scenario) => Box::pin(scenario.run()).await,
             Scenario::Rules(scenario) => Box::pin(scenario.run()).await,

@@ -1,6 +1,7 @@
 //! Plays the invented sales, while the demo's clock runs from their first day to the day of the samples.
 
 use time::Date;
+use tongguan_api::clearance::v1::ExportDeclaration;
 
 use super::DemoEnv;
 use super::business::DAYS_TO_DEPARTURE;
@@ -37,6 +38,27 @@ impl DemoEnv {
             }
         }
         Ok(())
+    }
+
+    /// The declaration of the sale that has its licence and has not left; `None` if there is no such sale.
+    pub(crate) async fn declare_licensed_sale(
+        &self,
+        sales: &[Sale],
+    ) -> Result<Option<ExportDeclaration>, JourneyError> {
+        let Some(sale) = sales
+            .iter()
+            .find(|sale| sale.progress == Progress::Licensed)
+        else {
+            return Ok(None);
+        };
+        let actors = Actors::for_dossier(
+            &self.started.suite,
+            &self.tenant,
+            &sale.cars[0].dossier,
+            &self.clock,
+        )
+        .ok_or(JourneyError::RoleMissing)?;
+        actors.declare(sale).await.map(Some)
     }
 
     pub(crate) fn advance_to(&self, day: Date) {

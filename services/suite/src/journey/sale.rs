@@ -11,6 +11,7 @@ use tongguan_certificate::Digest;
 use tongguan_rpc::{Channel, wire};
 use tonic::{Response, Status};
 
+use super::declaration::build_declaration;
 use super::files::file_upload_messages;
 use super::scans::Paper;
 use super::{Actors, Journey, JourneyError, Refusal, UNCERTIFIED, UNDECIDED, step_failure_error};
@@ -97,42 +98,31 @@ impl Actors {
     /// Customs uses the certificates of a sale today, and records the exits.
     pub(crate) async fn ship(&self, sale: &Sale, case_ids: &[String]) -> Result<(), JourneyError> {
         let today = self.clock.today_in_china();
-        let declaration = format!("9402{}0000{:06}", today.year(), sale.day.ordinal());
+        let declaration = Some(self.declare(sale).await?);
         let mut client = self.start_journey(&sale.cars[0].dossier).clearance_client();
 
-        for case_id in case_ids {
-            let request = clearance::GetCaseRequest {
-                case_id: case_id.clone(),
-                ..Default::default()
-            };
-            let case = require("GetCase", client.get_case(self.as_exporter(request)).await)?;
+        let request = clearance::ReserveExportDeclarationRequest {
+            declaration: declaration.clone(),
+            ..Default::default()
+        };
+        let response = client.reserve_export_declaration(with_bearer(&self.customs_token, request));
+        require("ReserveExportDeclaration", response.await)?;
 
-            let request = clearance::ReserveCertificateRequest {
-                certificate_id: case.certificate_id.clone(),
-                movement: declaration.clone(),
-                ..Default::default()
-            };
-            let response = client.reserve_certificate(with_bearer(&self.customs_token, request));
-            let reservation = require("ReserveCertificate", response.await)?;
+        let request = clearance::ClearExportDeclarationRequest {
+            declaration: declaration.clone(),
+            ..Default::default()
+        };
+        let response = client.clear_export_declaration(with_bearer(&self.customs_token, request));
+        require("ClearExportDeclaration", response.await)?;
 
-            let request = clearance::ConsumeCertificateRequest {
-                certificate_id: case.certificate_id,
-                reservation_id: reservation.reservation_id,
-                ..Default::default()
-            };
-            let response = client.consume_certificate(with_bearer(&self.customs_token, request));
-            require("ConsumeCertificate", response.await)?;
-
-            let request = clearance::RecordExitRequest {
-                case_id: case_id.clone(),
-                date: Some(wire::date(today.into())),
-                declaration_number: declaration.clone(),
-                port: sale.contract.port_of_loading.clone(),
-                ..Default::default()
-            };
-            let response = client.record_exit(with_bearer(&self.customs_token, request));
-            require("RecordExit", response.await)?;
-        }
+        let request = clearance::RecordDeclarationExitRequest {
+            declaration,
+            date: Some(wire::date(today.into())),
+            port: sale.contract.port_of_loading.clone(),
+            ..Default::default()
+        };
+        let response = client.record_declaration_exit(with_bearer(&self.customs_token, request));
+        require("RecordDeclarationExit", response.await)?;
 
         if sale.progress == Progress::Deregistered {
             let request = clearance::BatchReportDeregistrationsRequest {
@@ -151,6 +141,26 @@ impl Actors {
     }
 
     /// Saves the company and the contract, and opens a case for each car.
+    /// The export declaration of a licensed sale. Its number ends like the first VIN.
+    pub(crate) async fn declare(
+        &self,
+        sale: &Sale,
+    ) -> Result<clearance::ExportDeclaration, JourneyError> {
+        const SERIAL_DIGITS: usize = 6;
+
+        let vins: Vec<&str> = sale
+            .cars
+            .iter()
+            .map(|car| car.dossier.vehicle.vin.as_str())
+            .collect();
+        let serial = &vins[0][vins[0].len() - SERIAL_DIGITS..];
+        let number = format!("9402{}0000{serial}", self.clock.today_in_china().year());
+
+        let mut client = self.start_journey(&sale.cars[0].dossier).clearance_client();
+        let built = build_declaration(&mut client, &self.customs_token, &number, &vins).await;
+        require("GetDeclarationData", built.map(Response::new))
+    }
+
     async fn take_on(&self, sale: &Sale) -> Result<Vec<String>, JourneyError> {
         let mut client = self.trade_client();
 

@@ -24,6 +24,8 @@ struct EventPayload<'a> {
     certificate: Option<Uuid>,
     #[serde(skip_serializing_if = "str::is_empty")]
     reference: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    certificate_state: Option<&'static str>,
 }
 
 /// One change of a case, which gives the case a new version.
@@ -37,6 +39,10 @@ struct CaseVersion<'a> {
 impl CaseVersion<'_> {
     fn certificate(&self) -> Option<Uuid> {
         self.line.event.certificate.or(self.case.certificate)
+    }
+
+    fn certificate_state(&self) -> Option<&'static str> {
+        self.line.event.saved.as_ref().map(|saved| saved.state)
     }
 
     /// Derives the id of this change's event for one recipient: the case's id plus the version, with the recipient's index added
@@ -81,6 +87,7 @@ impl CaseVersion<'_> {
             version: self.version,
             certificate: self.certificate(),
             reference: &self.case.reference,
+            certificate_state: self.certificate_state(),
         };
         outbox::Event {
             aggregate,
@@ -90,7 +97,7 @@ impl CaseVersion<'_> {
         }
     }
 
-    /// The event for the case's own tenant. In the compact format it holds only the version and the certificate; the rest is read
+    /// The event for the case's own tenant. In the compact format it holds only the version and the certificate with its state; the rest is read
     /// from the audit line.
     fn event_for_owner(&self, format: StorageFormat, context: &ChangeContext) -> outbox::Event {
         if format != StorageFormat::Compact {
@@ -104,13 +111,15 @@ impl CaseVersion<'_> {
                 version: self.version,
                 certificate,
                 reference: "",
+                certificate_state: self.certificate_state(),
             };
             event.payload = serde_json::json!(payload);
         }
         event
     }
 
-    /// The event for an office, which names the case as `tenant/id`.
+    /// The event for an office, which names the case as `tenant/id`. Only an authority reads its VIN and its
+    /// declaration.
     fn event_for_office(
         &self,
         recipient_index: usize,
@@ -118,7 +127,24 @@ impl CaseVersion<'_> {
         context: &ChangeContext,
     ) -> outbox::Event {
         let aggregate = format!("{}/{}", self.tenant, self.case.id);
-        self.full_event(recipient_index, office, aggregate, context)
+        let mut event = self.full_event(recipient_index, office, aggregate, context);
+
+        let of_certificate = self
+            .line
+            .event
+            .saved
+            .as_ref()
+            .and_then(|saved| saved.declaration.as_deref());
+        let of_exit = self
+            .case
+            .exit
+            .as_ref()
+            .map(|exit| exit.declaration.as_str());
+        event.payload["vin"] = self.case.vin.as_str().into();
+        if let Some(declaration) = of_certificate.or(of_exit) {
+            event.payload["declaration"] = declaration.into();
+        }
+        event
     }
 
     /// Tells the tenant that an officer of `office` changed its case.

@@ -430,6 +430,16 @@ pub(crate) async fn lock_cases(
     Ok(cases)
 }
 
+/// Like [`lock_cases`], but reads each case with all its parts.
+pub(crate) async fn lock_whole_cases(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    ids: &[Uuid],
+) -> Result<Vec<TrackedCase>> {
+    lock_case_rows(tx, tenant, ids).await?;
+    read_locked_cases(tx, tenant, ids, SELECT_CASES).await
+}
+
 /// Reads the parts of cases that `select` names, in no order.
 async fn read_locked_cases(
     tx: &mut Tx,

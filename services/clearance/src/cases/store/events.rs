@@ -60,6 +60,15 @@ pub(crate) struct EventRow {
     /// The caller's own reference for the case; empty if there is none.
     #[sqlx(default)]
     pub(crate) reference: String,
+    /// Empty if the event left the certificate as it was.
+    #[sqlx(default)]
+    pub(crate) certificate_state: String,
+    /// Empty unless the event is for an office.
+    #[sqlx(default)]
+    pub(crate) vin: String,
+    /// The number of the export declaration; empty unless the event is for an office.
+    #[sqlx(default)]
+    pub(crate) declaration: String,
 }
 
 impl EventRow {
@@ -67,6 +76,9 @@ impl EventRow {
     fn apply_payload(&mut self, event: &outbox::StoredEvent) {
         let field = |name: &str| event.payload[name].as_str().unwrap_or_default();
         field("certificate").clone_into(&mut self.certificate);
+        field("certificate_state").clone_into(&mut self.certificate_state);
+        field("vin").clone_into(&mut self.vin);
+        field("declaration").clone_into(&mut self.declaration);
 
         // Events of the compact format have no aggregate and no reference; the query read it from the case.
         if !event.aggregate.is_empty() {

@@ -279,6 +279,14 @@ pub(crate) fn encode_event(event: EventRow, cursor: StreamCursor) -> pb::CaseEve
         reference: event.reference,
         resume_token: cursor.token,
         event_id: cursor.event_id,
+        certificate_state: pb::certificate::State::from_str_name(&format!(
+            "STATE_{}",
+            event.certificate_state
+        ))
+        .unwrap_or_default()
+        .into(),
+        vin: event.vin,
+        declaration_number: event.declaration,
     }
 }
 

@@ -1,16 +1,26 @@
 //! Reads all that the decision at a border needs about certified cars.
 
-use tongguan_border::Reason;
+use std::sync::Arc;
+
+use tongguan_access::Caller;
+use tongguan_border::headline::read_headline;
+use tongguan_border::{
+    BorderFacts, CarMatch, IssuerReach, Occasion, Progress, Reason, Side, Verdict, is_mistyped_vin,
+};
+use tongguan_certificate::{Certificate, Comparison};
 use tongguan_vocabulary::Tenant;
 use tongguan_vocabulary::evidence::FindingKind;
 
 use super::Certificates;
+use super::conditions::has_conditions;
+use super::reservations::find_own_reservation;
 use super::standing::CertifiedCar;
 use crate::cases::domain::Case;
 use crate::cases::domain::blocker::{BlockerKind, find_registry_blockers};
 use crate::cases::domain::evidence::{CarFinding, VehicleEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::judge::car_history::HistoryUse;
+use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -95,12 +105,101 @@ impl Certificates {
             cars.push(CertifiedCar::new(case, issued.clone(), None));
         }
 
+        self.add_evidence(tenant, &mut cars).await;
+        Ok(cars)
+    }
+
+    /// Adds the evidence about one tenant's cars, as far as the services answer.
+    pub(super) async fn add_evidence(&self, tenant: &Tenant, cars: &mut [CertifiedCar]) {
         let vins: Vec<_> = cars.iter().map(|car| car.case.vin).collect();
         let evidence = self.judge.read_available_evidence(tenant, &vins).await;
         for (car, evidence) in cars.iter_mut().zip(evidence) {
             car.evidence = Some(evidence);
         }
+    }
+
+    /// Judges cars that have their evidence for an officer of customs, and stores a suspension
+    /// that this finds. An outage does not fail it, but keeps the cars from being reserved or used.
+    pub(super) async fn judge_for_customs(
+        self: &Arc<Self>,
+        caller: &Caller,
+        cars: Vec<CertifiedCar>,
+    ) -> Result<Vec<CertifiedCar>, Error> {
+        let mut cars = Box::pin(self.apply_and_store_standings(caller, cars)).await?;
+        self.add_trust_in_state(&caller.tenant, &mut cars).await?;
+        self.add_findings(&caller.tenant, &mut cars).await;
         Ok(cars)
+    }
+
+    /// The facts about a judged car that an officer of customs checks before its export.
+    pub(super) fn gather_border_facts(
+        &self,
+        caller: &Caller,
+        car: &CertifiedCar,
+        comparisons: &[Comparison],
+    ) -> Result<BorderFacts, Error> {
+        let issued = &car.issued;
+        let signed = Certificate::from_cose(&issued.cose)?;
+        let background = self.derive_background(&caller.tenant, &car.case, signed.record());
+        let headline = background.map_or_else(
+            || read_headline(None, issued.simulated),
+            |background| background.headline,
+        );
+
+        let mut remarks = car.list_remarks();
+        remarks.extend(car.list_caveats().list_reasons());
+        remarks.extend((!headline.waivers.is_empty()).then_some(Reason::Waivers));
+        let has_conditions = has_conditions(car.current.as_ref(), car.case.decision.as_ref());
+        remarks.extend(has_conditions.then_some(Reason::Conditions));
+
+        let is_own_reservation =
+            find_own_reservation(issued, &caller.tenant, caller, &self.config.authorities)
+                .is_some();
+        let car_match = CarMatch::from_report(comparisons);
+        let verdict = match issued.state {
+            CertificateState::Suspended { .. } | CertificateState::Revoked { .. } => {
+                Verdict::Revoked
+            }
+            _ if car_match == CarMatch::Other => Verdict::OtherCar,
+            CertificateState::Reserved { .. } if !is_own_reservation => Verdict::Reserved,
+            CertificateState::Live | CertificateState::Reserved { .. }
+                if is_unconfirmed(&remarks) =>
+            {
+                Verdict::CouldNotCheck
+            }
+            CertificateState::Live | CertificateState::Reserved { .. } => Verdict::Valid,
+            CertificateState::Used { .. } => Verdict::Used,
+            CertificateState::Superseded { .. } => Verdict::Superseded,
+            CertificateState::Expired => Verdict::Expired,
+        };
+        let progress = match issued.state {
+            CertificateState::Used { .. } if car.case.exit.is_some() => Progress::OnItsWay,
+            CertificateState::Used { .. } => Progress::AwaitsExit,
+            _ if is_own_reservation => Progress::OwnReservation,
+            _ => Progress::NotCleared,
+        };
+
+        let mut facts = BorderFacts {
+            occasion: Occasion::Check,
+            side: Side::Export,
+            verdict,
+            headline: Some(headline.kind),
+            car: car_match,
+            issuer: IssuerReach::Answered,
+            progress,
+            remarks,
+        };
+        facts.remarks.extend(
+            comparisons
+                .iter()
+                .any(is_mistyped_vin)
+                .then_some(Reason::VinMistyped),
+        );
+        facts.add_outcome(signed.record().decision.outcome);
+        for finding in &car.findings {
+            facts.add_finding(finding.kind);
+        }
+        Ok(facts)
     }
 
     /// Notes for each judged car of one tenant whether its stored state may lack a theft or a ban.

@@ -3,17 +3,15 @@
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_border::{Reason, is_mistyped_vin};
-use tongguan_certificate::{Certificate, Comparison, Condition, Outcome, SeenOnCar};
+use tongguan_border::{BorderFacts, is_mistyped_vin};
+use tongguan_certificate::{Certificate, Comparison, Condition, SeenOnCar};
 use uuid::Uuid;
 
 use super::border_facts::is_unconfirmed;
-use super::reservations::find_own_reservation;
 use super::sources::Background;
 use super::{Certificates, compare_with_car};
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::timeline::COMPARED;
-use crate::cases::domain::evidence::CarFinding;
 use crate::cases::store::AuditEvent;
 use crate::certificates::domain::car::Witness;
 use crate::certificates::domain::caveats::Caveats;
@@ -28,14 +26,7 @@ pub(crate) struct CustomsCheckResult {
     pub(crate) background: Option<Background>,
     pub(crate) conditions: Vec<Condition>,
     pub(crate) caveats: Caveats,
-    pub(crate) findings: Vec<CarFinding>,
-    /// The reasons of the decision that no other field shows.
-    pub(crate) remarks: Vec<Reason>,
-    pub(crate) outcome: Outcome,
-    /// True if the stored state gives no good verdict.
-    pub(crate) is_unconfirmed: bool,
-    /// True if the caller's office holds the reservation.
-    pub(crate) is_own_reservation: bool,
+    pub(crate) facts: BorderFacts,
     /// The RPCs that the certificate allows this caller, without those that need an override reason.
     pub(crate) next: Vec<&'static str>,
 }
@@ -50,15 +41,10 @@ impl Certificates {
     ) -> Result<CustomsCheckResult, Error> {
         self.issuer.ensure_signing_not_blocked()?;
 
-        // An outage does not fail the check, because the car is judged again when its certificate is reserved or used.
         let tenant = &caller.tenant;
         let issued = self.get_certificate(caller, id).await?;
-        let mut cars = self.read_cars_with_evidence(tenant, &[issued]).await?;
-        let mut car = Box::pin(self.apply_and_store_standing(caller, cars.swap_remove(0))).await?;
-        self.add_trust_in_state(tenant, std::slice::from_mut(&mut car))
-            .await?;
-        self.add_findings(tenant, std::slice::from_mut(&mut car))
-            .await;
+        let cars = self.read_cars_with_evidence(tenant, &[issued]).await?;
+        let mut car = self.judge_for_customs(caller, cars).await?.swap_remove(0);
 
         let comparisons = compare_with_car(&car.issued, &seen)?;
         let compared = self
@@ -73,32 +59,26 @@ impl Certificates {
 
         let signed = Certificate::from_cose(&car.issued.cose)?;
         let background = self.derive_background(tenant, &car.case, signed.record());
-        let (caveats, remarks) = (car.list_caveats(), car.list_remarks());
+        let facts = self.gather_border_facts(caller, &car, &comparisons)?;
+        let caveats = car.list_caveats();
         let conditions = self
             .list_conditions(tenant, car.current.as_ref(), car.case.decision)
             .await;
         let issued = car.issued;
 
         let mut next = list_next_rpcs(&issued, caller);
-        let is_unconfirmed = is_unconfirmed(&remarks);
-        if is_unconfirmed {
+        if is_unconfirmed(&facts.remarks) {
             next.retain(|rpc| !matches!(*rpc, "ReserveCertificate" | "ConsumeCertificate"));
         }
 
-        let own_reservation =
-            find_own_reservation(&issued, &caller.tenant, caller, &self.config.authorities);
         Ok(CustomsCheckResult {
-            is_unconfirmed,
-            is_own_reservation: own_reservation.is_some(),
-            next,
             issued,
             comparisons,
             background,
             conditions,
             caveats,
-            findings: car.findings,
-            remarks,
-            outcome: signed.record().decision.outcome,
+            facts,
+            next,
         })
     }
 

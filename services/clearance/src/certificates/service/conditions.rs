@@ -128,6 +128,21 @@ impl Certificates {
     }
 }
 
+/// True if [`Certificates::list_conditions`] has any. It asks no peer.
+pub(super) fn has_conditions(
+    current: Option<&CurrentJudgement>,
+    decision: Option<&Decision>,
+) -> bool {
+    match (current, decision) {
+        (Some(current), _) => !current.conditions.is_empty(),
+        (None, Some(decision)) => decision
+            .reasons
+            .iter()
+            .any(|reason| is_condition(&reason.rule)),
+        (None, None) => false,
+    }
+}
+
 /// The text of a rule without the facts in brackets at its end.
 fn to_condition(rule: &RuleReason) -> Condition {
     Condition {

@@ -9,9 +9,9 @@ use uuid::Uuid;
 
 use super::Certificates;
 use super::requests::{CorrectDeclarationRequest, DeregistrationRequest, ExitRequest};
+use crate::cases::domain::Case;
 use crate::cases::domain::exit::VehicleExit;
 use crate::cases::domain::ground::Ground;
-use crate::cases::domain::{Case, Event};
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::AuditEvent;
 use crate::certificates::domain::certificate::CertificateState;
@@ -111,46 +111,12 @@ impl Certificates {
         is_return: bool,
     ) -> Result<Case, Error> {
         let context = self.callers.change_context(caller);
-        let today = self.clock.today_in_china();
+        let mover = self.mover(caller, context.at);
         let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
             if is_return {
                 return Err(Error::ReturnRefused);
             }
-            if !case.is_certificate_used && case.state == crate::cases::domain::State::Reserved {
-                // A reservation is not enough: the certificate must have been used.
-                return Err(Error::CertificateNotUsed);
-            }
-            case.apply_event(Event::Exit)?;
-
-            // The exit may be dated before the certificate's use, because a use that was checked offline is recorded after
-            // the car left.
-            let earliest_day = case
-                .certified_at
-                .map(|at| (day_in_china(at), "it was certified"));
-            check_event_date(exit.date, earliest_day, today)?;
-
-            let recorded_declaration = issued
-                .as_ref()
-                .and_then(|issued| issued.state.declaration_number());
-            if let Some(recorded) = recorded_declaration
-                && recorded != exit.declaration
-            {
-                let problem = FieldFault::declaration_differs(format!(
-                    "declaration {recorded} cleared the car, not {}. If {recorded} was mistyped, correct it with CorrectDeclaration",
-                    exit.declaration
-                ));
-                return Err(Error::LicenceRule {
-                    problems: vec![problem],
-                });
-            }
-
-            case.set_deregistration_deadline(
-                exit.date,
-                &self.config.deregistration_reminder_days,
-                context.at,
-            );
-            case.exit = Some(exit.clone());
-            Ok(AuditEvent::with_reason("EXITED", &exit.declaration))
+            mover.record_exit(issued.as_deref(), case, &exit)
         };
 
         self.store

@@ -62,6 +62,12 @@ impl Certificates {
         })
     }
 
+    /// True for an office in a destination country, whose searches reach only its own tenant.
+    pub(crate) fn is_office_abroad(&self, caller: &Caller) -> bool {
+        self.config.importing_authorities.contains(&caller.tenant)
+            && !self.callers.reach(caller).is_nationwide()
+    }
+
     /// Finds cases by the filter's licence and declaration numbers; `None` if the filter has neither.
     pub(crate) async fn find_cases_by_licence_or_declaration(
         &self,

@@ -18,6 +18,7 @@ use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::verdict::{EvidenceOrigin, MarketOutcome};
 use crate::cases::domain::{Case, Decision, Event};
 use crate::cases::store::AuditEvent;
+use crate::cases::store::SavedCertificate;
 use crate::certificates::domain::car::{BorderRecord, CarComparison};
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::keys::IssuerKey;
@@ -201,7 +202,11 @@ impl Certificates {
         } else {
             "CERTIFIED"
         };
-        Ok(AuditEvent::with_reason(kind, &issued.id.to_string()))
+        let saved = SavedCertificate {
+            state: issued.state.as_str(),
+            declaration: None,
+        };
+        Ok(AuditEvent::with_reason(kind, &issued.id.to_string()).with_saved(saved))
     }
 }
 

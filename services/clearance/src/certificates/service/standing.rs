@@ -26,6 +26,7 @@ use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
 /// Copies of a certificate and its case, as they stand now.
+#[derive(Clone)]
 pub(crate) struct CertifiedCar {
     pub(crate) case: Case,
     pub(crate) issued: IssuedCertificate,
@@ -40,7 +41,7 @@ pub(crate) struct CertifiedCar {
     /// Why its stored state may be outdated. `None` until [`Certificates::add_trust_in_state`] has looked.
     pub(crate) distrust: Option<Reason>,
     licence_used_for: String,
-    judged: Option<JudgedCase>,
+    judged: Option<Arc<JudgedCase>>,
     standing: Standing,
 }
 
@@ -75,6 +76,35 @@ impl CertifiedCar {
         let is_used = self.issued.state.used_at().is_some();
         caveats.is_banned_after_use |= is_used && self.has_lasting_ban();
         caveats
+    }
+
+    /// The same judgement and evidence, with records that were read later.
+    pub(super) fn with_records(
+        &self,
+        case: Case,
+        issued: IssuedCertificate,
+        now: OffsetDateTime,
+    ) -> Result<Self, Error> {
+        let mut car = Self {
+            case,
+            issued,
+            ..self.clone()
+        };
+        car.issued.adopt_settlement(&self.issued);
+        if car.is_in_force(now) {
+            car.apply_standing(now)?;
+        }
+        Ok(car)
+    }
+
+    /// The proof that nothing stands against the car. `None` if its certificate is not usable.
+    /// Fails if an outage kept the car from being judged.
+    pub(super) fn find_approval(&self) -> Result<Option<Approval>, Error> {
+        match (self.issued.state.is_usable(), &self.outage, &self.judged) {
+            (true, Some(outage), _) => Err(outage.clone().into()),
+            (true, None, Some(judged)) => Ok(judged.judgement.approve(&self.case).ok()),
+            _ => Ok(None),
+        }
     }
 
     /// True until the certificate has ended, or the exit is recorded.
@@ -173,7 +203,7 @@ impl Certificates {
             match result {
                 Ok(judged) => {
                     car.current.clone_from(&judged.current);
-                    car.judged = Some(judged);
+                    car.judged = Some(Arc::new(judged));
                 }
                 Err(outage) => car.outage = Some(outage),
             }
@@ -200,16 +230,34 @@ impl Certificates {
         caller: &Caller,
         car: CertifiedCar,
     ) -> Result<CertifiedCar, Error> {
-        let was_suspended = car.case.suspended_because.is_some() && !car.issued.state.is_usable();
-        let car = self.apply_standing(&caller.tenant, car).await?;
+        Ok(self
+            .apply_and_store_standings(caller, vec![car])
+            .await?
+            .swap_remove(0))
+    }
+
+    /// Like [`Certificates::apply_and_store_standing`], for cars of one tenant.
+    pub(super) async fn apply_and_store_standings(
+        self: &Arc<Self>,
+        caller: &Caller,
+        mut cars: Vec<CertifiedCar>,
+    ) -> Result<Vec<CertifiedCar>, Error> {
+        let were_suspended: Vec<bool> = cars
+            .iter()
+            .map(|car| car.case.suspended_because.is_some() && !car.issued.state.is_usable())
+            .collect();
+        self.apply_standings(&caller.tenant, &mut cars, self.clock.now())
+            .await?;
 
         let (service, caller) = (Arc::clone(self), caller.clone());
         let storing = async move {
-            // The car is shown rightly also if the database takes no write.
-            if let Err(error) = service.store_standing(&caller, &car, was_suspended).await {
-                tracing::warn!(%error, "the standing of a car could not be stored");
+            for (car, was_suspended) in cars.iter().zip(were_suspended) {
+                // The car is shown rightly also if the database takes no write.
+                if let Err(error) = service.store_standing(&caller, car, was_suspended).await {
+                    tracing::warn!(%error, "the standing of a car could not be stored");
+                }
             }
-            car
+            cars
         };
         Ok(self.callers.tasks.run_to_completion(storing).await)
     }
@@ -237,12 +285,7 @@ impl Certificates {
         self.judge_certified_cars(tenant, vec![&mut car], self.clock.now())
             .await?;
         self.store_standing(caller, &car, false).await?;
-
-        match (car.issued.state.is_usable(), car.outage, car.judged) {
-            (true, Some(outage), _) => Err(outage.into()),
-            (true, None, Some(judged)) => Ok(judged.judgement.approve(&car.case).ok()),
-            _ => Ok(None),
-        }
+        car.find_approval()
     }
 
     /// Stores a first suspension. Then the worker judges the car once more, because the evidence may have changed again.

@@ -86,11 +86,13 @@ impl CertificateStore {
                 if let Some(exit) = &mut tracked.case.exit {
                     correct_number.clone_into(&mut exit.declaration);
                 }
-                certificates::save_certificate(tx, self.format, context, &issued).await?;
+                let saved =
+                    certificates::save_certificate(tx, self.format, context, &issued).await?;
 
                 let description = format!("{recorded_number} is {correct_number}: {reason}");
                 let event = AuditEvent::with_reason("DECLARATION_CORRECTED", &description)
-                    .with_certificate(issued.id);
+                    .with_certificate(issued.id)
+                    .with_saved(saved);
                 write_case(tx, self.format, context, &mut tracked, event, None).await?;
                 if issued.id == id {
                     corrected = Some(issued);
@@ -148,9 +150,11 @@ impl CertificateStore {
                     issued.state = issued.state.clone().as_of(context.at, issued.expires_at);
                 }
 
-                let event = change(case, issued.as_mut())?;
+                let mut event = change(case, issued.as_mut())?;
                 if let Some(issued) = &issued {
-                    certificates::save_certificate(tx, self.format, context, issued).await?;
+                    event = event.with_saved(
+                        certificates::save_certificate(tx, self.format, context, issued).await?,
+                    );
                 }
                 if case.batch == Some(id) && !case.state.is_closed() {
                     dropped.retain(|dropped| *dropped != case.id);
@@ -187,7 +191,9 @@ impl CertificateStore {
                 certificates::lock_case_and_certificate(tx, tenant, id).await?;
             issued.adopt_settlement(&copy);
             let event = change(&mut issued, &mut tracked.case)?;
-            certificates::save_certificate(tx, self.format, context, &issued).await?;
+            let event = event.with_saved(
+                certificates::save_certificate(tx, self.format, context, &issued).await?,
+            );
             write_case(tx, self.format, context, &mut tracked, event, None).await?;
 
             let vehicle = AffectedCases::Vin(tracked.case.vin.to_string());

@@ -8,16 +8,23 @@ use uuid::Uuid;
 
 use super::{CertificateStore, IssuedCertificate, IssuedCertificateRow};
 use crate::cases::domain::Case;
-use crate::cases::store::owning_tenant::tenant_filter;
 use crate::licences::store::numbers::MAX_CASES;
 
-/// The text must match the index `certificates_by_declaration`, or SQLite does not use it.
-const SELECT_BY_DECLARATION: &str = concat!(
-    "select case_id from certificates where \
-     coalesce(body -> 'life' ->> 'movement', body -> 'life' -> 'reservation' ->> 'movement') = $2 \
-     and state in ('RESERVED', 'USED') and ",
-    tenant_filter!("")
-);
+/// The condition for the declaration `$2` in the tenant `$1`. Its text must match the index
+/// `certificates_by_declaration`, or SQLite does not use it.
+macro_rules! by_declaration {
+    () => {
+        concat!(
+            "coalesce(body -> 'life' ->> 'movement', body -> 'life' -> 'reservation' ->> 'movement') = $2 \
+             and state in ('RESERVED', 'USED') and ",
+            $crate::cases::store::owning_tenant::tenant_filter!("")
+        )
+    };
+}
+pub(super) use by_declaration;
+
+const SELECT_BY_DECLARATION: &str =
+    concat!("select case_id from certificates where ", by_declaration!());
 
 impl CertificateStore {
     /// Cases whose certificates are reserved for a declaration or were used under it.

@@ -174,7 +174,8 @@ impl CertificateStore {
 
             let certificate_state = superseded.state.as_of(context.at, superseded.expires_at);
             superseded.state = certificate_state.supersede(signed.issued.id)?;
-            save_certificate(tx, self.format, context, &superseded).await?;
+            // The event is about the new certificate.
+            let _ = save_certificate(tx, self.format, context, &superseded).await?;
             write_case(tx, self.format, context, &mut tracked, event, None).await?;
 
             let mut issued = [(&context.tenant, &mut signed)];

@@ -60,13 +60,13 @@ impl CertificateStore {
                 record_customs_clearance(tx, self.format, context, batch, declaration, true)
                     .await?;
             }
-            save_certificate(tx, self.format, context, &issued).await?;
+            let saved = save_certificate(tx, self.format, context, &issued).await?;
 
             let lines = [
                 AuditEvent::with_reason("CONSUMED", "reported afterwards").with_certificate(id),
                 AuditEvent::with_reason("EXITED", declaration),
             ]
-            .map(|event| AuditEntry::new(&tracked.case, event));
+            .map(|event| AuditEntry::new(&tracked.case, event.with_saved(saved.clone())));
             let mut writes = [CaseWrite::new(tenant, &mut tracked, &lines)];
             match write_cases(tx, self.format, context, &mut writes).await {
                 // The case is open again, and a VIN has one open case.

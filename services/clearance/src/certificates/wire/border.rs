@@ -6,6 +6,7 @@ use tongguan_rpc::{Invalid, Violations, convert_enum, wire};
 use tongguan_vocabulary::{FieldFault, Vin};
 
 use super::verified::{decode_observed_values, normalise_scanned_code};
+use super::warnings::warn_of_own_tenant;
 use super::{decode_traced_certificate_id, encode_without_envelope};
 use crate::cases::domain::Case;
 use crate::cases::service::Page;
@@ -18,10 +19,9 @@ use crate::certificates::service::requests::{
 };
 use crate::certificates::service::verified::PresentedCertificate;
 use crate::certificates::store::IssuedCertificate;
-use crate::wire::pages::page;
 use crate::wire::{decode_reason, decode_request_id, text_or_empty};
 
-const MAX_LICENCE_NUMBER_CHARS: usize = 64;
+pub(super) const MAX_LICENCE_NUMBER_CHARS: usize = 64;
 const MAX_DECLARATION_NUMBER_CHARS: usize = 64;
 const MAX_REASON_CHARS: usize = 1_000;
 
@@ -210,4 +210,17 @@ impl From<RecordedImport> for pb::Export {
 
 convert_enum!(ImportOutcome, pb::ImportOutcome { Accepted Refused OtherCar });
 
-page!((Case, IssuedCertificate) => ListCertificatesResponse { certificates: encode_found_certificate });
+pub(crate) fn encode_found_certificates(
+    page: Page<(Case, IssuedCertificate)>,
+    is_office_abroad: bool,
+) -> pb::ListCertificatesResponse {
+    pb::ListCertificatesResponse {
+        certificates: page
+            .items
+            .into_iter()
+            .map(encode_found_certificate)
+            .collect(),
+        next_page_token: page.next,
+        warnings: Vec::from_iter(is_office_abroad.then(warn_of_own_tenant)),
+    }
+}

@@ -12,7 +12,7 @@ use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 
 const MAX_DECLARATION_NUMBER_CHARS: usize = 64;
 
-const MAX_PORT_CHARS: usize = 100;
+pub(super) const MAX_PORT_CHARS: usize = 100;
 
 const MAX_DOCUMENT_CHARS: usize = 100;
 

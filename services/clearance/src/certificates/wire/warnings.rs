@@ -22,21 +22,22 @@ fn encode_warning<T: Into<String>>(
 
 /// One warning for each caveat, the gravest first.
 pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> {
-    let mut warnings = Vec::new();
+    let reasons = caveats.list_reasons().into_iter();
+    reasons
+        .map(|reason| encode_caveat(caveats, reason))
+        .collect()
+}
 
-    if caveats.is_banned_after_use {
-        warnings.push(encode_warning(Reason::BannedAfterUse.code(), |language| {
-            text!(language, "licence-banned-after-use")
-        }));
-    }
-    if caveats.is_reserved_for_other_declaration {
-        let reason = Reason::ReservedForOtherDeclaration;
-        warnings.push(encode_warning(reason.code(), |language| {
-            reason.text(language)
-        }));
-    }
-    if caveats.is_stopped() {
-        warnings.push(encode_warning(Reason::OpenDifference.code(), |language| {
+/// The warning for one reason of these caveats, with its particulars.
+pub(super) fn encode_caveat(caveats: &Caveats, reason: Reason) -> pb::LicenceBatchWarning {
+    let day = caveats
+        .earlier_last_day
+        .map(|day| day.to_string())
+        .unwrap_or_default();
+
+    encode_warning(reason.code(), |language| match reason {
+        Reason::BannedAfterUse => text!(language, "licence-banned-after-use").to_owned(),
+        Reason::OpenDifference => {
             let names: Vec<String> = caveats
                 .differing_fields()
                 .iter()
@@ -44,31 +45,26 @@ pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> 
                 .collect();
             let fields = names.join(text!(language, "answer-detail-separator"));
             text!(language, "licence-open-difference", fields = fields)
-        }));
-    } else if caveats.difference.is_some() {
-        warnings.push(encode_warning(Reason::OtherColourSeen.code(), |language| {
-            text!(language, "licence-other-colour-seen")
-        }));
-    }
+        }
+        Reason::OtherColourSeen => text!(language, "licence-other-colour-seen").to_owned(),
+        Reason::MissesLastDay => text!(language, "licence-misses-last-day", day = &day),
+        Reason::LastDayMoved => text!(language, "licence-last-day-moved", day = &day),
+        // Anybody may read this, so it names no declaration of another shipment.
+        Reason::LicenceUsed => text!(language, "licence-used-by-other-car").to_owned(),
+        _ => reason.text(language).to_owned(),
+    })
+}
 
-    match caveats.earlier_last_day.map(|day| day.to_string()) {
-        Some(day) if caveats.misses_last_day => warnings
-            .push(encode_warning(Reason::MissesLastDay.code(), |language| {
-                text!(language, "licence-misses-last-day", day = &day)
-            })),
-        Some(day) => warnings.push(encode_warning(Reason::LastDayMoved.code(), |language| {
-            text!(language, "licence-last-day-moved", day = &day)
-        })),
-        None => {}
-    }
+/// A warning with the sentence of its reason.
+pub(crate) fn encode_reason(reason: Reason) -> pb::LicenceBatchWarning {
+    encode_warning(reason.code(), |language| reason.text(language))
+}
 
-    if !caveats.licence_used_for.is_empty() {
-        warnings.push(encode_warning(Reason::LicenceUsed.code(), |language| {
-            // Anybody may read this, so it names no declaration of another shipment.
-            text!(language, "licence-used-by-other-car")
-        }));
-    }
-    warnings
+/// The warning for an office abroad that searches by a number.
+pub(super) fn warn_of_own_tenant() -> pb::LicenceBatchWarning {
+    encode_warning("OWN_TENANT_ONLY", |language| {
+        text!(language, "licence-own-tenant-only")
+    })
 }
 
 pub(super) fn warn_of_mistyped_vin(comparisons: &[Comparison]) -> Option<pb::LicenceBatchWarning> {

@@ -14,11 +14,11 @@ pub(crate) const MAX_CASES: usize = 5_000;
 impl LicenceStore {
     /// Finds the batches with this licence number in one tenant, or else in all but sandboxes. Hyphens, spaces and letter case make
     /// no difference.
-    async fn find_batch_keys(
+    pub(crate) async fn find_licences(
         &self,
         tenant: Option<&Tenant>,
         number: &str,
-    ) -> Result<Vec<RecordKey>> {
+    ) -> Result<Vec<(Tenant, Batch)>> {
         const READ: &str = "
             select tenant_id, id
             from licence_batches
@@ -26,11 +26,18 @@ impl LicenceStore {
               and licence_number <> ''
               and case when $1 = '' then tenant_id not like 'sandbox-%' else tenant_id = $1 end";
 
-        on!(&self.db, |pool| sqlx::query_as(READ)
+        let keys: Vec<RecordKey> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.map_or("", Tenant::as_str))
             .bind(number)
             .fetch_all(pool)
-            .await)
+            .await)?;
+
+        let mut batches = Vec::new();
+        for key in keys {
+            let batch = self.find_batch(&key.tenant_id, key.id).await?;
+            batches.extend(batch.map(|batch| (key.tenant_id, batch)));
+        }
+        Ok(batches)
     }
 
     /// Finds the batches whose licence has this number: those of the tenant, and real licences of other tenants. Sandboxes
@@ -41,21 +48,14 @@ impl LicenceStore {
         number: &str,
     ) -> Result<Vec<(Tenant, Batch)>> {
         let scope = Some(tenant).filter(|tenant| tenant.is_sandbox());
-        let keys = self.find_batch_keys(scope, number).await?;
-
-        let mut batches = Vec::new();
-        for key in keys {
-            let Some(batch) = self.find_batch(&key.tenant_id, key.id).await? else {
-                continue;
-            };
-            let is_real = batch
-                .licence
-                .as_ref()
-                .is_some_and(|licence| !licence.simulated);
-            if is_real || key.tenant_id == *tenant {
-                batches.push((key.tenant_id, batch));
-            }
-        }
+        let mut batches = self.find_licences(scope, number).await?;
+        batches.retain(|(owner, batch)| {
+            owner == tenant
+                || batch
+                    .licence
+                    .as_ref()
+                    .is_some_and(|licence| !licence.simulated)
+        });
         Ok(batches)
     }
 
@@ -66,22 +66,14 @@ impl LicenceStore {
         number: &str,
     ) -> Result<Vec<Uuid>> {
         let mut case_ids = Vec::new();
-        for RecordKey {
-            tenant_id: tenant,
-            id: batch_id,
-        } in self.find_batch_keys(tenant, number).await?
-        {
-            let Some(batch) = self.find_batch(&tenant, batch_id).await? else {
-                continue;
-            };
-
+        for (tenant, batch) in self.find_licences(tenant, number).await? {
             let scheduled_case_ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
             let mut cases = self
                 .case_store
                 .find_cases_without_documents(&tenant, &scheduled_case_ids)
                 .await?;
             // A case that left the licence still has its line.
-            cases.retain(|case| case.batch == Some(batch_id));
+            cases.retain(|case| case.batch == Some(batch.id));
             case_ids.extend(cases.into_iter().map(|case| case.id));
         }
 

@@ -156,8 +156,8 @@ impl SupervisionStore {
                 .clone()
                 .as_of(context.at, certificate.expires_at);
             let event = decide(case, Some(&mut certificate.state), &mut decision_context)?;
-            save_certificate(tx, self.format, context, certificate).await?;
-            event.with_certificate(certificate.id)
+            let saved = save_certificate(tx, self.format, context, certificate).await?;
+            event.with_certificate(certificate.id).with_saved(saved)
         } else {
             decide(case, None, &mut decision_context)?
         };

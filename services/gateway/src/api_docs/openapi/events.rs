@@ -80,6 +80,13 @@ fn subject_pattern_and_data_schema(event_kind: &str) -> (&'static str, Value) {
                 "state": {"type": "string", "enum": schema::enum_value_names("tongguan.clearance.v1.CaseState")},
                 "version": count,
                 "certificate": {"type": "string", "format": "uuid"},
+                "certificate_state": {
+                    "type": "string",
+                    "enum": schema::enum_value_names("tongguan.clearance.v1.Certificate.State"),
+                    "description": "After the event. Absent if the event left the certificate as it was.",
+                },
+                "vin": {"type": "string", "description": "Only for an authority in China."},
+                "declaration": {"type": "string", "description": "Number of the export declaration. Only for an authority in China."},
                 "reference": {"type": "string", "description": "The caller's own reference for the case."},
             }),
         ),

@@ -292,7 +292,9 @@ pub(crate) fn webhook_body(event: &Event, include_vins: bool) -> String {
     let mut data = serde_json::to_value(encoded).unwrap_or_default();
     // Formats the time with `Z`, as in the event's hash and in REST responses.
     data["recordTime"] = json!(format_rfc3339(event.at));
-    json!({"type": event.kind, "timestamp": data["recordTime"], "data": data}).to_string()
+
+    let body = json!({"type": event.kind, "timestamp": data["recordTime"], "data": data});
+    super::write_events_as_json(&body).unwrap_or_default()
 }
 
 #[cfg(test)]

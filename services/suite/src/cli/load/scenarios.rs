@@ -19,7 +19,9 @@ use crate::load::fleet::Fleet;
 use crate::load::open_loop::CallSchedule;
 use crate::load::stock::Stock;
 use crate::load::target::{ChargeEstimation, LoadTarget};
-use crate::load::{ProgressCallback, ScenarioResult, auction, jobs, manifest, revocation, rules};
+use crate::load::{
+    ProgressCallback, ScenarioResult, auction, declaration, jobs, manifest, revocation, rules,
+};
 
 #[derive(Debug, Args)]
 pub(super) struct AuctionArgs {
@@ -49,6 +51,15 @@ pub(super) struct ManifestArgs {
     /// Number of ships; one is checked per second.
     #[arg(long, default_value_t = 20, value_parser = positive_number_parser(600))]
     ships: u32,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct DeclarationArgs {
+    #[command(flatten)]
+    target_args: TargetArgs,
+    /// Number of licences for each of the two ways.
+    #[arg(long, default_value_t = 20, value_parser = positive_number_parser(100))]
+    licences: u32,
 }
 
 #[derive(Debug, Args)]
@@ -119,6 +130,20 @@ impl AuctionArgs {
             work,
         )
         .await
+    }
+}
+
+impl DeclarationArgs {
+    pub(super) async fn run(self) -> Result<(), CommandError> {
+        let work = async |target: &LoadTarget, fleet: &Fleet, progress: ProgressCallback<'_>| {
+            let run = declaration::run_declaration_scenario(target, fleet, self.licences, progress);
+            Box::pin(run).await.map_err(CommandError::from)
+        };
+        let cars = ProgressTotal {
+            count: u64::from(2 * self.licences * declaration::CARS),
+            unit: "cars certified",
+        };
+        run_scenario("declaration", &self.target_args, cars, work).await
     }
 }
 
