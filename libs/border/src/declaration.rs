@@ -179,6 +179,7 @@ impl DeclarationDecision {
     /// The lines that a cancellation or an exit has left as they were. Ask this of the decision after the step.
     pub fn list_skipped_lines(&self, step: Step) -> Vec<usize> {
         self.list_lines(|line| match step {
+            _ if line.decision.has(Reason::VinTwice) => false,
             Step::Cancel => {
                 line.stage != Some(Stage::Open) || line.decision.has(Reason::OtherDeclaration)
             }
@@ -199,7 +200,18 @@ impl DeclarationDecision {
             .any(|line| line.stage >= Some(Stage::Cleared))
     }
 
+    /// True if some cars are cleared, and nothing keeps the others from being cleared too.
+    fn can_be_finished(&self) -> bool {
+        self.has_cleared_car() && !self.lines.iter().any(LineDecision::is_stopped)
+    }
+
     fn list_own_faults(&self, step: Step) -> Vec<Reason> {
+        const RIVALS: [Reason; 3] = [
+            Reason::OtherDeclaration,
+            Reason::NumberUsed,
+            Reason::NumberReserved,
+        ];
+
         let objections = list_objections(&self.reasons.iter().copied().collect());
         let has_licence = !self.lines.is_empty();
 
@@ -207,6 +219,16 @@ impl DeclarationDecision {
             Step::Check => Vec::new(),
             _ if step.compares() || !has_licence => objections,
             Step::Cancel if self.stage() >= Some(Stage::Cleared) => vec![Reason::AlreadyCleared],
+            // With nothing to cancel, a rival means that one of the two numbers is mistyped.
+            Step::Cancel
+                if self
+                    .lines
+                    .iter()
+                    .all(|line| line.stage != Some(Stage::Reserved)) =>
+            {
+                let reasons = self.reasons.iter().copied();
+                reasons.filter(|reason| RIVALS.contains(reason)).collect()
+            }
             Step::RecordExit if !self.has_cleared_car() => {
                 [objections, vec![Reason::NotCleared]].concat()
             }
@@ -228,7 +250,7 @@ impl DeclarationDecision {
         faults.extend(match (step, stage) {
             (Step::Clear, Some(Stage::Open)) => Some(Reason::NotReserved),
             (Step::Cancel, _) if line.decision.has(Reason::Reserved) => Some(Reason::Reserved),
-            (Step::RecordExit, Some(Stage::Open | Stage::Reserved)) if self.has_cleared_car() => {
+            (Step::RecordExit, Some(Stage::Open | Stage::Reserved)) if self.can_be_finished() => {
                 Some(Reason::NotCleared)
             }
             _ => None,

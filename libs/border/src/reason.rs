@@ -72,6 +72,7 @@ reasons! {
     QuantityDiffers "QUANTITY_DIFFERS" Stop "border-reason-quantity-differs";
     OtherDeclaration "OTHER_DECLARATION" Stop "border-reason-other-declaration";
     NumberUsed "NUMBER_USED" Stop "border-reason-number-used";
+    ClearedByExporter "CLEARED_BY_EXPORTER" Stop "border-reason-cleared-by-exporter";
     NotOnLicence "NOT_ON_LICENCE" Stop "border-reason-not-on-licence";
     NotDeclared "NOT_DECLARED" Stop "border-reason-not-declared";
     NoCertificate "NO_CERTIFICATE" Stop "border-reason-no-certificate";
@@ -101,6 +102,7 @@ reasons! {
     OtherColourSeen "OTHER_COLOUR_SEEN" Doubt "border-reason-other-colour-seen";
     LastDayMoved "LAST_DAY_MOVED" Doubt "border-reason-last-day-moved";
     LicenceUsed "LICENCE_USED" Doubt "border-reason-licence-used";
+    DifferenceToAccept "DIFFERENCE_TO_ACCEPT" Doubt "border-reason-difference-to-accept";
     NumberReserved "NUMBER_RESERVED" Doubt "border-reason-number-reserved";
     LicencePartlyUsed "LICENCE_PARTLY_USED" Doubt "border-reason-licence-partly-used";
     TokenNotAccepted "TOKEN_NOT_ACCEPTED" Doubt "border-reason-token-not-accepted";

@@ -102,6 +102,16 @@ fn each_step_changes_the_cars_that_have_not_taken_it_or_names_all_faults() {
             None,
         ),
         (
+            declaration(&[], &[good_car(Cleared), good_car(Open), revoked_car()]),
+            ["2:REVOKED", "1:NOT_RESERVED 2:REVOKED", "", "0"],
+            Some(Step::RecordExit),
+        ),
+        (
+            declaration(&[Reason::NumberReserved], &[good_car(Open)]),
+            ["0", "0:NOT_RESERVED", "NUMBER_RESERVED", "NOT_CLEARED"],
+            Some(Step::Reserve),
+        ),
+        (
             declaration(&[], &[differing_car]),
             ["0:OPEN_DIFFERENCE", "0:OPEN_DIFFERENCE", "0", "NOT_CLEARED"],
             Some(Step::Check),

@@ -72,3 +72,5 @@ border-reason-not-reserved = Your office holds no reservation of the car under t
 border-reason-not-cleared = No clearance is recorded under this number. Clear the declaration before you record its exit.
 border-reason-number-reserved = Cars of another licence are reserved under this declaration's number. Check the number.
 border-reason-licence-partly-used = Cars of the licence have left under this declaration, and others are not cleared. Check that they are all on it.
+border-reason-cleared-by-exporter = The exporter's own officer has recorded the car as cleared, and no authority has. Undo that use, and clear the declaration yourself.
+border-reason-difference-to-accept = The car differs from its certificate. Your reason counts only once you reserve or clear the car with it.

@@ -70,3 +70,5 @@ border-reason-not-reserved = 本海关未以此报关单号预留该车。请先
 border-reason-not-cleared = 此报关单号下没有放行记录。请先放行报关单，再登记出境。
 border-reason-number-reserved = 另一份许可证的车辆已凭此报关单号预留。请核对号码。
 border-reason-licence-partly-used = 许可证上已有车辆凭此报关单出境，其余车辆尚未放行。请确认它们都在这份报关单上。
+border-reason-cleared-by-exporter = 该车的放行由出口企业自己的人员登记，未经主管部门登记。请撤销该次使用，再由本海关放行报关单。
+border-reason-difference-to-accept = 车辆与证书不符。您填写的理由须在预留或放行该车时提交才生效。

@@ -33,6 +33,7 @@ licence-last-day-moved = 本车须在 { $day }（含）之前离境，目的国�
 licence-misses-last-day = 本车须在 { $day }（含）之前离境，目的国方可准入，但其启运日期晚于该日。
 licence-vin-mistyped = 输入的车架号不是17位，属录入有误。请重新查看。系统不会将其记为不符。
 licence-own-tenant-only = 仅在贵方自己的租户内进行了查找，列表为空并不说明车辆的情况。请核验其证书上的二维码。
+licence-other-exit-recorded = 已登记的出境日期或口岸与本次不同，原记录保持不变。如有错误，请逐车更正出境记录。
 licence-token-not-accepted = 您的令牌未被接受，因此这是面向公众的答复，未以您的名义记录任何内容。
 licence-fact-displaced = { $fact }：录入值为 { $entered }，但以 { $counting } 为准。登记库、企业和合同的数据优先于车辆上的录入，自认的禁止情形始终有效。
 licence-car-field = { $field ->

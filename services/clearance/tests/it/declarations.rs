@@ -28,6 +28,7 @@ on_every_database! { tongguan_clearance::migrations();
     replaced_or_damaged_qr_text_stops_its_car,
     theft_suspends_the_cars_and_an_outage_is_no_refusal,
     number_is_blocked_only_by_an_authority_or_the_same_tenant,
+    authority_does_not_take_the_exporters_own_use_for_its_clearance,
 }
 
 pub(crate) const NUMBER: &str = "940220260000000001";
@@ -97,6 +98,14 @@ fn list_objections(status: &pb::DeclarationStatus) -> Vec<&str> {
         .filter(|reason| reason.severity() > pb::border_reason::Severity::Doubt)
         .map(|reason| reason.code.as_str())
         .collect()
+}
+
+fn has_reason(status: &pb::DeclarationStatus, code: &str) -> bool {
+    let mut reasons = status
+        .decision
+        .iter()
+        .flat_map(|decision| &decision.reasons);
+    reasons.any(|reason| reason.code == code)
 }
 
 fn list_codes(warnings: &[pb::LicenceBatchWarning]) -> Vec<&str> {
@@ -536,6 +545,11 @@ async fn declaration_that_was_begun_car_by_car_is_finished(db: Database) {
         (status.state(), status.skipped_vins.len()),
         (DeclarationState::Exited, 0)
     );
+    assert_eq!(
+        list_codes(&status.warnings),
+        ["OTHER_EXIT_RECORDED"],
+        "the first car has no port"
+    );
 }
 
 async fn seen_difference_outlives_the_refusal_and_a_declared_vin_does_not_end_it(db: Database) {
@@ -566,6 +580,13 @@ async fn seen_difference_outlives_the_refusal_and_a_declared_vin_does_not_end_it
     assert!(
         list_faults(&by_own_officer.unwrap_err()).contains(&"cars[0] OPEN_DIFFERENCE".to_owned())
     );
+    let checked = env
+        .take_step(KHORGOS, Step::Check, &with_other_car)
+        .await
+        .unwrap();
+    assert!(
+        has_reason(&checked, "DIFFERENCE_TO_ACCEPT") && checked.next_call == Step::Reserve.method()
+    );
     for _ in 0..2 {
         env.take_step(KHORGOS, Step::Reserve, &with_other_car)
             .await
@@ -575,13 +596,13 @@ async fn seen_difference_outlives_the_refusal_and_a_declared_vin_does_not_end_it
         .take_step(KHORGOS, Step::Clear, &on_paper)
         .await
         .unwrap();
-    let reasons = &cleared.cars[0].decision.as_ref().unwrap().reasons;
-    assert!(
-        reasons
-            .iter()
-            .any(|reason| reason.code == "DIFFERENCE_ACCEPTED"),
-        "{reasons:?}"
-    );
+    assert!(has_reason(&cleared, "DIFFERENCE_ACCEPTED"), "{cleared:?}");
+
+    with_other_car.cars[0].seen.get_or_insert_default().vin = OTHER.into();
+    let third_car = env
+        .take_step(("acme", CUSTOMS), Step::Check, &with_other_car)
+        .await;
+    assert_eq!(list_objections(&third_car.unwrap()), ["OTHER_CAR"]);
 }
 
 async fn replaced_or_damaged_qr_text_stops_its_car(db: Database) {
@@ -676,16 +697,57 @@ async fn number_is_blocked_only_by_an_authority_or_the_same_tenant(db: Database)
     );
 
     env.clear_one_car(KHORGOS, &of_acme[0]).await;
-    let refused = env.take_step(KHORGOS, Step::Reserve, &second_licence).await;
+    let retyped = pb::ExportDeclaration {
+        declaration_number: "９４０２ 2026-0000 0000 01".into(),
+        licence_number: "２６－AB－100002".into(),
+        ..second_licence
+    };
+    let refused = env.take_step(KHORGOS, Step::Reserve, &retyped).await;
     assert_eq!(
         list_faults(&refused.unwrap_err()),
         ["declaration_number NUMBER_USED"]
     );
-    let ambiguous = env
-        .take_step(KHORGOS, Step::RecordExit, &only_numbers())
-        .await;
+
+    let unknown_number = pb::ExportDeclaration {
+        declaration_number: RIVAL_NUMBER.into(),
+        ..only_numbers()
+    };
+    let ambiguous = env.take_step(KHORGOS, Step::Cancel, &unknown_number).await;
     assert_eq!(
         list_faults(&ambiguous.unwrap_err()),
         ["licence_number LICENCE_AMBIGUOUS"]
     );
+    let exited = env
+        .take_step(KHORGOS, Step::RecordExit, &only_numbers())
+        .await;
+    assert_eq!(exited.unwrap().cars[0].vin, VIN);
+}
+
+async fn authority_does_not_take_the_exporters_own_use_for_its_clearance(db: Database) {
+    let env = TestEnv::with_database(db).await;
+    let cases = env.license_cars(LICENCE, &[VIN]).await;
+    let declaration = declare(&[VIN]);
+    env.clear_one_car(("acme", CUSTOMS), &cases[0]).await;
+
+    let refused = env.take_step(KHORGOS, Step::Clear, &declaration).await;
+    let exit = env.take_step(KHORGOS, Step::RecordExit, &declaration).await;
+
+    assert_eq!(
+        list_faults(&refused.unwrap_err()),
+        ["cars[0] CLEARED_BY_EXPORTER"]
+    );
+    assert_eq!(exit.unwrap().skipped_vins, [VIN]);
+    let undoing = pb::UndoUseRequest {
+        certificate_id: cases[0].certificate_id.clone(),
+        reason: "customs has not cleared this car".into(),
+        ..Default::default()
+    };
+    env.client
+        .clone()
+        .undo_use(env.request_from(KHORGOS, undoing))
+        .await
+        .unwrap();
+    for step in [Step::Reserve, Step::Clear] {
+        env.take_step(KHORGOS, step, &declaration).await.unwrap();
+    }
 }

@@ -12,7 +12,7 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_border::declaration::Step;
 use tongguan_border::wire::decode_decision;
-use tongguan_border::{Decision, Reason, StatedReason};
+use tongguan_border::{Decision, Reason, Severity, StatedReason};
 use tongguan_language::Language;
 use tongguan_vocabulary::{Vin, half_width};
 
@@ -70,10 +70,12 @@ impl CheckedDeclaration {
         }
     }
 
-    /// The reasons that no car has, and those that every car has.
-    fn list_common_reasons(&self) -> Vec<&StatedReason> {
+    /// The reasons that hold the declaration, those that no car has, and those that every car has.
+    fn list_main_reasons(&self) -> Vec<&StatedReason> {
         let reasons = self.decision.reasons().iter();
-        reasons.filter(|reason| self.is_common(reason)).collect()
+        reasons
+            .filter(|reason| reason.severity() > Severity::Doubt || self.is_common(reason))
+            .collect()
     }
 
     /// The reasons that tell this car from another.

@@ -5,12 +5,12 @@ use tongguan_border::declaration::{LineDecision, Stage, Step};
 use tongguan_border::wire::{encode_comparisons, encode_decision};
 use tongguan_cars::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::FieldFault;
+use tongguan_vocabulary::{FieldFault, half_width, is_declaration_number};
 
 use super::border::MAX_LICENCE_NUMBER_CHARS;
 use super::exits::MAX_PORT_CHARS;
 use super::verified::{decode_observed_values, normalise_scanned_code};
-use super::warnings::encode_caveat;
+use super::warnings::{encode_caveat, warn_of_other_exit};
 use super::{
     MAX_CUSTOMS_OFFICE_CHARS, MAX_MOVEMENT_CHARS, MAX_REASON_CHARS,
     MAX_UNIQUE_CONSIGNMENT_REFERENCE_CHARS, decode_hold, decode_override_reason, encode_state,
@@ -142,16 +142,20 @@ fn decode_declaration(
     step: Step,
 ) -> ExportDeclaration {
     let mut declaration = ExportDeclaration {
-        number: violations.text(
+        number: normalise_number(violations.text(
             "declaration_number",
             &message.declaration_number,
             MAX_MOVEMENT_CHARS,
-        ),
-        licence_number: violations.text(
-            "licence_number",
-            &message.licence_number,
-            MAX_LICENCE_NUMBER_CHARS,
-        ),
+        )),
+        licence_number: violations
+            .text(
+                "licence_number",
+                &message.licence_number,
+                MAX_LICENCE_NUMBER_CHARS,
+            )
+            .chars()
+            .map(half_width)
+            .collect(),
         exporter: String::new(),
         destination: None,
         commodity_code: String::new(),
@@ -193,6 +197,21 @@ fn decode_declaration(
         declaration.cars.extend(car);
     }
     declaration
+}
+
+/// Writes 18 digits plainly, however they were typed. Otherwise one declaration would have several
+/// numbers. An office's own reference stays as it is.
+fn normalise_number(typed: String) -> String {
+    let plain = typed
+        .chars()
+        .map(half_width)
+        .collect::<String>()
+        .replace([' ', '-'], "");
+    if is_declaration_number(&plain) {
+        plain
+    } else {
+        typed
+    }
 }
 
 fn decode_car(violations: &mut Violations, message: pb::DeclaredCar) -> Option<DeclaredCar> {
@@ -243,6 +262,11 @@ impl From<DeclarationStatus> for pb::DeclarationStatus {
                     }
                     _ => None,
                 });
+        let mut warnings = encode_number_warnings(OfficialNumbers {
+            declaration: &status.number,
+            ..OfficialNumbers::default()
+        });
+        warnings.extend(status.has_other_exit.then(warn_of_other_exit));
 
         Self {
             decision: Some(encode_decision(&decision.whole())),
@@ -252,10 +276,7 @@ impl From<DeclarationStatus> for pb::DeclarationStatus {
             skipped_vins: skipped
                 .filter_map(|index| Some(status.lines[index].vin?.to_string()))
                 .collect(),
-            warnings: encode_number_warnings(OfficialNumbers {
-                declaration: &status.number,
-                ..OfficialNumbers::default()
-            }),
+            warnings,
             licence: status.licence.and_then(encode_licence),
             cars: status
                 .lines

@@ -60,6 +60,12 @@ pub(crate) fn encode_reason(reason: Reason) -> pb::LicenceBatchWarning {
     encode_warning(reason.code(), |language| reason.text(language))
 }
 
+pub(super) fn warn_of_other_exit() -> pb::LicenceBatchWarning {
+    encode_warning("OTHER_EXIT_RECORDED", |language| {
+        text!(language, "licence-other-exit-recorded")
+    })
+}
+
 /// The warning for an office abroad that searches by a number.
 pub(super) fn warn_of_own_tenant() -> pb::LicenceBatchWarning {
     encode_warning("OWN_TENANT_ONLY", |language| {

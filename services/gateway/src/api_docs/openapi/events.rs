@@ -83,7 +83,7 @@ fn subject_pattern_and_data_schema(event_kind: &str) -> (&'static str, Value) {
                 "certificate_state": {
                     "type": "string",
                     "enum": schema::enum_value_names("tongguan.clearance.v1.Certificate.State"),
-                    "description": "After the event. Absent if the event left the certificate as it was.",
+                    "description": "After the event. Only in events that concern the certificate.",
                 },
                 "vin": {"type": "string", "description": "Only for an authority in China."},
                 "declaration": {"type": "string", "description": "Number of the export declaration. Only for an authority in China."},

@@ -97,12 +97,19 @@ impl Certificates {
                 .any(|line| cars.iter().any(|car| car.vin == Some(line.vin)))
         });
         if batches.len() > 1 && cars.is_empty() {
-            let moved = self
-                .store
-                .find_cases_by_declaration(scope, &declaration.number)
-                .await?;
+            let mut moved = Vec::new();
+            for state in ["RESERVED", "USED"] {
+                moved.extend(
+                    self.store
+                        .list_credible_moves(&caller.tenant, &declaration.number, state)
+                        .await?,
+                );
+            }
             prefer(&mut batches, |batch| {
-                batch.lines.iter().any(|line| moved.contains(&line.case))
+                batch
+                    .lines
+                    .iter()
+                    .any(|line| moved.iter().any(|issued| issued.case == line.case))
             });
         }
 

@@ -11,7 +11,8 @@ use uuid::Uuid;
 
 use super::licence::JudgedLicence;
 use super::{
-    CarName, DeclarationCall, DeclarationLine, DeclarationStatus, DeclaredCar, ExportDeclaration,
+    CarName, DeclarationAction, DeclarationCall, DeclarationLine, DeclarationStatus, DeclaredCar,
+    ExportDeclaration,
 };
 use crate::certificates::domain::car::Witness;
 use crate::certificates::domain::certificate::CertificateState;
@@ -134,7 +135,16 @@ impl DeclarationCall<'_> {
                 lines: decisions,
             },
             lines,
+            has_other_exit: self.has_other_exit(licence),
         })
+    }
+
+    fn has_other_exit(&self, licence: &JudgedLicence) -> bool {
+        let DeclarationAction::RecordExit { date, port } = &self.request.action else {
+            return false;
+        };
+        let mut exits = licence.cars.iter().filter_map(|car| car.case.exit.as_ref());
+        exits.any(|exit| exit.date != *date || !port.is_empty() && exit.port != *port)
     }
 
     /// Decides about a car of the licence as a single check does, but within this declaration.
@@ -168,11 +178,14 @@ impl DeclarationCall<'_> {
             .gather_border_facts(self.caller, &car, &comparisons)?;
         let stage = self.place_in_declaration(&car, &mut facts);
         facts.remarks.extend(omission);
-        if !is_mistyped && self.accepts_difference(&car, stage, &named.override_reason, &facts) {
+        if !is_mistyped
+            && let Some(acceptance) =
+                self.find_acceptance(&car, stage, &named.override_reason, &facts)
+        {
             facts.remarks.retain(|reason| {
                 ![Reason::OpenDifference, Reason::OtherColourSeen].contains(reason)
             });
-            facts.remarks.push(Reason::DifferenceAccepted);
+            facts.remarks.push(acceptance);
             facts.car = CarMatch::Same;
         }
         // The declared VIN suffices, unless a person must compare another value.
@@ -236,6 +249,13 @@ impl DeclarationCall<'_> {
         facts
             .remarks
             .extend(is_rival.then_some(Reason::OtherDeclaration));
+        // The exporter could undo its own use after an authority had relied on it.
+        let is_exporters_word = stage >= Stage::Cleared
+            && self.is_authority()
+            && !car.issued.border.is_moved_by_authority;
+        facts
+            .remarks
+            .extend(is_exporters_word.then_some(Reason::ClearedByExporter));
         let is_stolen = !state.is_usable() && car.is_reported_stolen() == Some(true);
         facts
             .remarks
@@ -243,31 +263,42 @@ impl DeclarationCall<'_> {
         Some(stage)
     }
 
-    /// True if an officer has accepted the difference that the car has, or does so with this step.
-    fn accepts_difference(
+    /// Whether an officer has accepted the difference that the car has, or can do so with this reason.
+    fn find_acceptance(
         &self,
         car: &CertifiedCar,
         stage: Option<Stage>,
         reason: &str,
         facts: &BorderFacts,
-    ) -> bool {
+    ) -> Option<Reason> {
+        // Once an authority has found a difference, no acceptance covers what somebody else reads.
+        if !self.is_authority()
+            && car.issued.border.is_disputed_by_authority
+            && facts.car == CarMatch::Other
+        {
+            return None;
+        }
         if facts.remarks.contains(&Reason::DifferenceAccepted) {
-            return true;
+            return Some(Reason::DifferenceAccepted);
         }
 
-        let records_reason = matches!(
+        let can_record_reason = matches!(
             (self.request.action.step(), stage),
             (Step::Check | Step::Reserve, Some(Stage::Open))
                 | (Step::Check | Step::Clear, Some(Stage::Reserved))
         );
-        let is_authority = self.service.witness_of(self.caller) == Witness::Authority;
         let (mut border, mut comparison) = (car.issued.border.clone(), car.issued.car.clone());
-        records_reason
+        let passes = can_record_reason
             && !reason.is_empty()
             && facts.remarks.contains(&Reason::OpenDifference)
             && border
-                .pass_use(&mut comparison, is_authority, reason)
-                .is_ok()
+                .pass_use(&mut comparison, self.is_authority(), reason)
+                .is_ok();
+        passes.then_some(Reason::DifferenceToAccept)
+    }
+
+    fn is_authority(&self) -> bool {
+        self.service.witness_of(self.caller) == Witness::Authority
     }
 }
 

@@ -22,6 +22,8 @@ pub(crate) struct DeclarationStatus {
     pub(crate) decision: DeclarationDecision,
     /// In the order of the decision's lines.
     pub(crate) lines: Vec<DeclarationLine>,
+    /// True if the request states an exit, and a car has one with another day or port.
+    pub(crate) has_other_exit: bool,
 }
 
 /// One car of a declaration or of its licence.
@@ -52,6 +54,7 @@ impl DeclarationStatus {
                 lines: Vec::new(),
             },
             lines: Vec::new(),
+            has_other_exit: false,
         };
         match status.decision.list_lines_to_change(status.step) {
             Ok(_) => Ok(status),
