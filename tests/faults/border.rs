@@ -46,7 +46,7 @@ impl CustomsClient {
         let reserve = |movement: &str| clearance::ReserveCertificateRequest {
             request_id: format!("{car}-{movement}"),
             certificate_id: issued.certificate_id.clone(),
-            movement: movement.to_owned(),
+            movement: format!("{car}-{movement}"),
             hold: None,
             ..Default::default()
         };
@@ -81,7 +81,7 @@ impl CustomsClient {
             request_id: format!("{car}-exit"),
             case_id,
             date: Some(wire::date(self.clock.today_in_china().into())),
-            declaration_number: "first".to_owned(),
+            declaration_number: format!("{car}-first"),
             ..Default::default()
         };
         client

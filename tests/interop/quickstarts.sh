@@ -260,7 +260,7 @@ check 'typescript says what python says' same
 check 'JSON says what python says' json_says_so
 printf 'CID,名称,上牌时间\n17,大众 朗逸 2019款 1.5L 自动舒适版 国VI,2019年08月\n' >"$work/typescript/che168.csv" # invented
 cp "$root/docs/stock.csv" "$root/docs/costs.csv" "$work/typescript"
-check 'READMEs: every line to copy' snippets readme "${readmes[@]}"
+CUSTOMS_TOKEN=$(<"$work/every-role") check 'READMEs: every line to copy' snippets readme "${readmes[@]}"
 grep -a '^skipped' "$work/log"
 ! command -v grpcurl >/dev/null || check 'README: the gRPC call has its answer' readme_call
 check 'python: a list becomes a workbook' "$python" -m zipfile -t "$work/typescript/answers.xlsx"
