@@ -103,7 +103,7 @@ impl Worker {
             {
                 results.push(((claim, tracked), Ok(judged)));
             } else {
-                changed_evidence.insert(claim.id, current);
+                changed_evidence.insert(claim.id, (tracked.case.version, current));
                 changed_claims.push(claim);
             }
         }
@@ -116,20 +116,29 @@ impl Worker {
             tracing::warn!(%error, "cases could not be read to evaluate them again; they are tried again when their leases end");
             Vec::new()
         });
-        let (reloaded, evidence): (Vec<ClaimedCase>, Vec<CurrentEvidence>) = reloaded
-            .into_iter()
-            .filter_map(|(claim, tracked)| {
-                let evidence = changed_evidence.remove(&claim.id)?;
-                Some(((claim, tracked), evidence))
-            })
-            .unzip();
 
-        let cases: Vec<&Case> = reloaded.iter().map(|(_, tracked)| &tracked.case).collect();
+        let mut to_judge = Vec::with_capacity(reloaded.len());
+        let mut evidence = Vec::with_capacity(reloaded.len());
+        for (claim, tracked) in reloaded {
+            match changed_evidence.remove(&claim.id) {
+                Some((version, current)) if version == tracked.case.version => {
+                    to_judge.push((claim, tracked));
+                    evidence.push(current);
+                }
+                // The evidence was read for an earlier version of the case, so the next claim reads it again.
+                _ => {
+                    let changed = Error::LeaseLost { id: claim.id };
+                    results.push(((claim, tracked), Err(changed)));
+                }
+            }
+        }
+
+        let cases: Vec<&Case> = to_judge.iter().map(|(_, tracked)| &tracked.case).collect();
         let judged = self
             .judge
             .judge_for_review(tenant, &cases, &evidence, in_force, today)
             .await;
-        results.extend(reloaded.into_iter().zip(judged));
+        results.extend(to_judge.into_iter().zip(judged));
         results
     }
 }

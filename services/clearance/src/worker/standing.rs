@@ -67,7 +67,7 @@ impl Worker {
                 }
                 return Ok(StoredStanding::Approved(tracked, approval));
             }
-            (Standing::Reopen(change), _) => self.reopen_case(claim, &change).await?,
+            (Standing::Reopen(change), _) => self.reopen_judged_case(claim, case, &change).await?,
             (Standing::Suspend(change), _) => self.suspend_case(claim, case, &change).await?,
             (Standing::Reinstate(approval), _) => {
                 self.reinstate_certificate(claim, case, &approval, to_confirm)
@@ -80,17 +80,21 @@ impl Worker {
         Ok(StoredStanding::Done)
     }
 
-    /// Reopens a case whose decision is no longer valid.
-    pub(super) async fn reopen_case(
+    /// Reopens a case whose decision is no longer valid, unless it has changed since it was `judged`. Reopening would discard
+    /// what an officer has entered meanwhile, so that case is judged again.
+    pub(super) async fn reopen_judged_case(
         &self,
         claim: &CaseClaim,
+        judged: &Case,
         change: &ChangeAfterDecision,
     ) -> Result<(), Error> {
-        let reopen = |case: &mut Case| {
-            case.reopen(change)?;
-            Ok(AuditEvent::with_reason("EVIDENCE_CHANGED", &change.reason))
+        let reopen_if_unchanged = |case: &mut Case| {
+            if case.version != judged.version {
+                return Err(Error::LeaseLost { id: case.id });
+            }
+            reopen(case, change)
         };
-        self.change_case(claim, &reopen).await
+        self.change_case(claim, &reopen_if_unchanged).await
     }
 
     async fn expire_uncertified_case(&self, claim: &CaseClaim) -> Result<(), Error> {
@@ -206,4 +210,9 @@ impl Worker {
             .or(case.decision.take());
         (outputs, AuditEvent::with_reason("DECIDED_AGAIN", &packs))
     }
+}
+
+pub(super) fn reopen(case: &mut Case, change: &ChangeAfterDecision) -> Result<AuditEvent, Error> {
+    case.reopen(change)?;
+    Ok(AuditEvent::with_reason("EVIDENCE_CHANGED", &change.reason))
 }

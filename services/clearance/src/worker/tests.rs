@@ -13,7 +13,8 @@ use uuid::Uuid;
 
 use super::certify::CertifiableCase;
 use super::{Worker, expire_reservation_or_certificate};
-use crate::cases::domain::decision::ChangeAfterDecision;
+use crate::cases::domain::case::OverrideProposal;
+use crate::cases::domain::decision::{ChangeAfterDecision, DecisionOutcome};
 use crate::cases::domain::ground::Ground;
 use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::reconcile::tests::sample_case;
@@ -131,6 +132,52 @@ async fn revoked_certificate_needs_no_inspection_confirmation() {
         .record_inspection_to_confirm(&claim, &tracked.case, "report-1")
         .await;
     assert!(matches!(noted, Err(Error::LeaseLost { .. })), "{noted:?}");
+}
+
+#[tokio::test]
+async fn late_review_does_not_discard_a_proposed_refusal() {
+    let worker = idle_worker().await;
+    let licensed = Case {
+        state: State::Licensed,
+        ..sample_case()
+    };
+    let (claim, as_judged) = store_and_claim(&worker, &licensed).await;
+    let propose = |case: &mut Case| {
+        case.override_proposal = Some(OverrideProposal {
+            outcome: DecisionOutcome::Refused,
+            reason: "the contract is forged".to_owned(),
+            proposed_by: "li".to_owned(),
+            proposed_at_office: None,
+            proposed_at: noon(),
+            confirmed: None,
+        });
+        Ok(AuditEvent::new("OVERRIDE_PROPOSED"))
+    };
+    let idempotency = no_idempotency_key(&worker);
+    let proposed = worker
+        .case_store
+        .change_case(&idempotency, &change_context(&worker), claim.id, &propose)
+        .await
+        .unwrap();
+    let change = ChangeAfterDecision::export_ban(Ground::OtherCertificate);
+    let read_case = async || {
+        let found = worker.case_store.find_case(&claim.tenant, claim.id).await;
+        found.unwrap().unwrap()
+    };
+
+    let late = worker
+        .reopen_judged_case(&claim, &as_judged.case, &change)
+        .await;
+
+    assert!(matches!(late, Err(Error::LeaseLost { .. })), "{late:?}");
+    assert!(read_case().await.pending_override().is_some());
+
+    worker
+        .reopen_judged_case(&claim, &proposed, &change)
+        .await
+        .unwrap();
+
+    assert_eq!(read_case().await.state, State::NeedsInformation);
 }
 
 #[tokio::test]
