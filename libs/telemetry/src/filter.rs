@@ -3,11 +3,13 @@
 use std::str::FromStr;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use tracing_subscriber::filter::{FilterExt as _, LevelFilter, dynamic_filter_fn, filter_fn};
+use tracing::subscriber::Interest;
+use tracing::{Metadata, Subscriber};
+use tracing_subscriber::filter::{FilterExt as _, LevelFilter, dynamic_filter_fn};
 use tracing_subscriber::layer::{Context, Filter};
-use tracing_subscriber::{EnvFilter, Registry, reload};
+use tracing_subscriber::{EnvFilter, Layer, Registry, reload};
 
-use crate::Error;
+use crate::{Error, TASK_SPAN_NAME};
 
 /// Targets of the transport itself. At `info` their events would drown ours, and their export would create further events.
 const TRANSPORT_TARGETS: [&str; 8] = [
@@ -103,25 +105,37 @@ pub(crate) fn disable_filter_caching<F: Filter<Registry>>(filter: F) -> impl Fil
     filter.and(always)
 }
 
-/// Whether the spans of the steps inside a call are built. These are the spans without fields, which
-/// `#[instrument(skip_all)]` makes. So a span that begins or joins a trace must have a field.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum StepSpans {
-    Built,
-    /// Nothing collects them. A log line gets its trace id from the span of the call.
-    Skipped,
+/// Skips the spans of the steps inside a trace, for a process whose traces nothing collects. A log
+/// line gets its trace id from the span that began the trace.
+///
+/// A step is a span without fields, as `#[instrument(skip_all)]` makes it. This is a layer, and no
+/// filter of one: a span that only the log builds would hide its trace from calls to other services.
+pub(crate) struct SkipStepSpans;
+
+fn may_be_step(metadata: &Metadata<'_>) -> bool {
+    metadata.is_span() && metadata.fields().is_empty()
 }
 
-impl StepSpans {
-    /// Applies this choice to the filter of a layer. All layers must agree: a span that only the log
-    /// builds would hide the trace of its call from the calls to other services.
-    pub(crate) fn restrict<F: Filter<Registry>>(self, filter: F) -> impl Filter<Registry> {
-        filter_fn(move |metadata| {
-            let is_step = metadata.is_span() && metadata.fields().is_empty();
-            self == Self::Built || !is_step
-        })
-        .with_max_level_hint(LevelFilter::TRACE)
-        .and(filter)
+impl<S: Subscriber> Layer<S> for SkipStepSpans {
+    fn register_callsite(&self, metadata: &'static Metadata<'static>) -> Interest {
+        if may_be_step(metadata) {
+            Interest::sometimes()
+        } else {
+            Interest::always()
+        }
+    }
+
+    fn enabled(&self, metadata: &Metadata<'_>, context: Context<'_, S>) -> bool {
+        let is_inside_trace = || {
+            let parent = context.current_span().metadata();
+            parent.is_some_and(|parent| parent.name() != TASK_SPAN_NAME)
+        };
+        !(may_be_step(metadata) && is_inside_trace())
+    }
+
+    /// This layer wants nothing for itself, so the other layers set the level.
+    fn max_level_hint(&self) -> Option<LevelFilter> {
+        Some(LevelFilter::OFF)
     }
 }
 
@@ -171,11 +185,8 @@ fn parse_directives(directives: &str, transport_level: &str) -> Result<EnvFilter
 mod tests {
     use std::sync::{MutexGuard, PoisonError};
 
-    use tracing::Metadata;
     use tracing::dispatcher::get_default;
     use tracing::subscriber::with_default;
-
-    use tracing_subscriber::Layer;
     use tracing_subscriber::layer::SubscriberExt;
 
     use super::*;
@@ -197,18 +208,24 @@ mod tests {
     }
 
     #[test]
-    fn only_spans_without_fields_are_skipped_when_nothing_collects_them() {
+    fn step_span_is_skipped_unless_it_begins_a_trace() {
         let _guard = serialise_tests();
+        let layer = EventRecorder::default().with_filter(LevelFilter::INFO);
+        let subscriber = tracing_subscriber::registry()
+            .with(layer)
+            .with(Some(SkipStepSpans));
+        let is_step_built = || !tracing::info_span!("step").is_disabled();
+        assert_eq!(subscriber.max_level_hint(), Some(LevelFilter::INFO));
 
-        for (step_spans, is_step_built) in [(StepSpans::Skipped, false), (StepSpans::Built, true)] {
-            let layer =
-                EventRecorder::default().with_filter(step_spans.restrict(LevelFilter::INFO));
+        with_default(subscriber, || {
+            let task = tracing::info_span!(TASK_SPAN_NAME, task = "update rates");
+            let call = tracing::info_span!("rpc", otel.kind = "server");
 
-            with_default(tracing_subscriber::registry().with(layer), || {
-                assert_eq!(!tracing::info_span!("step").is_disabled(), is_step_built);
-                assert!(!tracing::info_span!("rpc", otel.kind = "server").is_disabled());
-            });
-        }
+            assert!(is_step_built());
+            assert!(task.in_scope(is_step_built));
+            assert!(!call.in_scope(is_step_built));
+            assert!(!call.in_scope(|| tracing::info_span!("case", id = 1).is_disabled()));
+        });
     }
 
     #[test]

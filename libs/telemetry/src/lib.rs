@@ -41,7 +41,7 @@ pub use filter::LogFilter;
 pub use scrape::{PROMETHEUS_CONTENT_TYPE, prometheus_text};
 pub use variables::{StandardSetting, StandardVariables};
 
-use filter::StepSpans;
+use filter::SkipStepSpans;
 use log_line::WithTraceId;
 use sampler::TraceSampler;
 
@@ -69,7 +69,7 @@ pub struct Telemetry {
 pub fn init(config: &Config, role: &str) -> Result<Telemetry, Error> {
     let Some(endpoint) = config.traces_collector() else {
         let traces = export::non_recording_provider(resource::describe_process(config, role)?);
-        return install(config, role, traces, StepSpans::Skipped);
+        return install(config, role, traces, Some(SkipStepSpans));
     };
     // An invalid sampler is refused before the exporter starts.
     TraceSampler::new(&config.sampler, config.sample)?;
@@ -88,7 +88,7 @@ pub fn init_with(
         resource::describe_process(config, role)?,
         processor,
     );
-    install(config, role, traces, StepSpans::Built)
+    install(config, role, traces, None)
 }
 
 /// Installs the global subscriber and providers: logs on standard error, traces, metrics for Prometheus, and the OTLP export of
@@ -97,16 +97,14 @@ fn install(
     config: &Config,
     role: &str,
     traces: SdkTracerProvider,
-    step_spans: StepSpans,
+    skip_steps: Option<SkipStepSpans>,
 ) -> Result<Telemetry, Error> {
     let mut filters = filter::LogFilterBuilder::new(&config.log);
     let resource = resource::describe_process(config, role)?;
     let (stderr, log_thread) = open_stderr();
     let mut layers: Vec<BoxedLayer> = vec![
         stderr_layer(config.format, stderr)
-            .with_filter(
-                step_spans.restrict(filter::disable_filter_caching(filters.add_layer("warn")?)),
-            )
+            .with_filter(filter::disable_filter_caching(filters.add_layer("warn")?))
             .boxed(),
         // Spans do not follow the log filter: a quiet log must not cut traces in two.
         tracing_opentelemetry::layer()
@@ -115,12 +113,10 @@ fn install(
             .with_threads(false)
             .with_tracked_inactivity(false)
             .with_filter(
-                step_spans.restrict(
-                    filter_fn(|metadata| {
-                        *metadata.level() <= Level::INFO && metadata.name() != TASK_SPAN_NAME
-                    })
-                    .with_max_level_hint(LevelFilter::INFO),
-                ),
+                filter_fn(|metadata| {
+                    *metadata.level() <= Level::INFO && metadata.name() != TASK_SPAN_NAME
+                })
+                .with_max_level_hint(LevelFilter::INFO),
             )
             .boxed(),
     ];
@@ -138,7 +134,7 @@ fn install(
         let provider = export::build_logger_provider(config, endpoint, resource)?;
         layers.push(
             OpenTelemetryTracingBridge::new(&provider)
-                .with_filter(step_spans.restrict(filters.add_layer("off")?))
+                .with_filter(filters.add_layer("off")?)
                 .boxed(),
         );
         logs = Some(provider);
@@ -146,6 +142,7 @@ fn install(
 
     tracing_subscriber::registry()
         .with(layers)
+        .with(skip_steps)
         .try_init()
         .map_err(|_| Error::AlreadyInstalled)?;
     global::set_text_map_propagator(TraceContextPropagator::new());

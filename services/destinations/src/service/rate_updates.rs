@@ -62,7 +62,7 @@ impl Service {
     }
 
     /// Stores every plausible file, and returns the addresses of the others.
-    #[instrument(skip_all, fields(addresses = addresses.len()))]
+    #[instrument(skip_all)]
     async fn update_rates(&self, addresses: &[Url]) -> Result<Vec<Url>, Error> {
         let update = RateUpdate {
             timeout: RateUpdate::DEFAULT_TIMEOUT,

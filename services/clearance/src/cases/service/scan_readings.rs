@@ -63,7 +63,7 @@ impl DocumentFiles {
         Ok(true)
     }
 
-    #[tracing::instrument(skip_all, fields(otel.kind = "internal"))]
+    #[tracing::instrument(skip_all)]
     async fn read_claimed_file(&self, id: &FileId) -> Result<(), Error> {
         let vault = self.archive.open_vault(&self.store.db).await?;
         let Some((file, secret)) = self.store.open_file_for_reader(vault, id).await? else {
