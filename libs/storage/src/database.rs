@@ -79,14 +79,14 @@ macro_rules! execute {
 ///
 /// The body receives `$tx: &mut Tx`, must be safe to run again, and returns `Result<T, E>` with `E: Error +
 /// From<storage::Error>`. An error rolls everything back. If the body returns early, name the error's type: `transaction!(db,
-/// Error, |tx| { … })`.
+/// Error, |tx| { … })`. After such a body, `before_commit: …` names an expression to run once the body has succeeded.
 #[macro_export]
 macro_rules! transaction {
-    ($db:expr, $error:ty, |$tx:ident| $body:block) => {
+    ($db:expr, $error:ty, |$tx:ident| $body:block $(, before_commit: $hook:expr)?) => {
         $crate::transaction!($db, |$tx| {
-            let outcome: ::std::result::Result<_, $error> =
-                (async || -> ::std::result::Result<_, $error> { $body })().await;
-            outcome
+            // In a block of its own, the body can return early.
+            let outcome: ::std::result::Result<_, $error> = async { $body }.await;
+            outcome $(.inspect(|_| $hook))?
         })
     };
     ($db:expr, |$tx:ident| $body:block) => {{

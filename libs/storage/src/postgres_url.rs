@@ -19,6 +19,7 @@ const MODE: &[&str] = &["sslmode", "ssl-mode"];
 const AUTHORITIES: &[&str] = &["sslrootcert", "ssl-root-cert", "ssl-ca"];
 const CLIENT_CERTIFICATE: &[&str] = &["sslcert", "ssl-cert"];
 const CLIENT_KEY: &[&str] = &["sslkey", "ssl-key"];
+const HOST_ADDRESS: &[&str] = &["hostaddr"];
 const STATEMENT_CACHE: &[&str] = &["statement-cache-capacity"];
 
 /// What a client checks before it sends its password to a server.
@@ -50,6 +51,14 @@ impl QueryParameters {
             .iter()
             .rfind(|(name, _)| names.contains(&name.as_str()))
             .map(|(_, value)| value.as_str())
+    }
+
+    /// Returns a parameter, or else libpq's variable for it, which sqlx reads too. An empty value counts as none.
+    fn get_or_variable(&self, names: &[&str], variable: &str) -> Option<String> {
+        self.get(names)
+            .map(str::to_owned)
+            .or_else(|| std::env::var(variable).ok())
+            .filter(|value| !value.is_empty())
     }
 }
 
@@ -126,12 +135,10 @@ pub(crate) fn parse_host(url: &str) -> Result<PgConnectOptions> {
     }
 
     // This address is where the connection goes, so it decides whether the server is local.
-    let from_environment = std::env::var_os("PGHOSTADDR").filter(|_| is_local(&options));
-    let address = parameters
-        .get(&["hostaddr"])
-        .or_else(|| from_environment.as_deref()?.to_str());
-    if let Some(address) = address.filter(|address| !address.is_empty()) {
-        options = options.host(address);
+    if let Some(address) = parameters.get_or_variable(HOST_ADDRESS, "PGHOSTADDR")
+        && (parameters.get(HOST_ADDRESS).is_some() || is_local(&options))
+    {
+        options = options.host(&address);
     }
 
     let options = apply_sslrootcert(options, &parameters)?;
@@ -145,10 +152,9 @@ pub(crate) fn parse_host(url: &str) -> Result<PgConnectOptions> {
 /// True if the URL or libpq's variables name an authority or a client certificate.
 pub(crate) fn names_certificate(url: &str) -> bool {
     let parameters = QueryParameters::parse(url);
-    parameters.get(AUTHORITIES).is_some()
-        || parameters.get(CLIENT_CERTIFICATE).is_some()
-        || std::env::var_os("PGSSLROOTCERT").is_some()
-        || std::env::var_os("PGSSLCERT").is_some()
+    let authorities = parameters.get_or_variable(AUTHORITIES, "PGSSLROOTCERT");
+    let client_certificate = parameters.get_or_variable(CLIENT_CERTIFICATE, "PGSSLCERT");
+    authorities.is_some() || client_certificate.is_some()
 }
 
 /// Returns options whose next connection reads the certificate files again. sqlx keeps what it read until a TLS option is set.
@@ -162,12 +168,8 @@ fn apply_sslrootcert(
     options: PgConnectOptions,
     parameters: &QueryParameters,
 ) -> Result<PgConnectOptions> {
-    // sqlx reads this variable of libpq too.
-    let from_environment = std::env::var_os("PGSSLROOTCERT");
-    let authorities = parameters
-        .get(AUTHORITIES)
-        .or_else(|| from_environment.as_deref()?.to_str())
-        .filter(|authorities| !authorities.is_empty());
+    let authorities = parameters.get_or_variable(AUTHORITIES, "PGSSLROOTCERT");
+    let authorities = authorities.as_deref();
 
     match (authorities, options.get_ssl_mode()) {
         (Some(SYSTEM_AUTHORITIES), mode) => {

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use futures::future::{select_all, select_ok};
+use futures::future::{OptionFuture, join, select_all, select_ok};
 use sqlx::pool::PoolConnectionMetadata;
 use sqlx::{ConnectOptions, Connection as _, Executor as _, Row as _, Transaction};
 use sqlx_postgres::{PgConnectOptions, PgPoolOptions};
@@ -73,18 +73,22 @@ pub(crate) async fn connect(config: &Config) -> Result<PgPool> {
             Box::pin(async move { check_reusable(connection, metadata.age, &last_reset).await })
         });
 
-    if let [host] = hosts.as_slice() {
-        let pool = options.connect_lazy_with(host.clone());
-        if names_certificate(&config.url) {
-            run_until_closed(&pool, follow_renewed_certificates(pool.clone()));
-        }
-        return Ok(pool);
-    }
-
-    let (host, primary) = find_primary(&hosts).await?;
+    let (host, primary) = if let [host] = hosts.as_slice() {
+        (host.clone(), None)
+    } else {
+        let (host, primary) = find_primary(&hosts).await?;
+        (host, Some(primary))
+    };
     let pool = options.connect_lazy_with(host);
-    let following = follow_primary_failovers(pool.clone(), hosts, primary, last_reset);
-    run_until_closed(&pool, following);
+
+    // One task runs both, so that neither overwrites the options that the other has just set.
+    let renewals =
+        names_certificate(&config.url).then(|| follow_renewed_certificates(pool.clone()));
+    let failovers =
+        primary.map(|primary| follow_primary_failovers(pool.clone(), hosts, primary, last_reset));
+    run_until_closed(&pool, async {
+        join(OptionFuture::from(renewals), OptionFuture::from(failovers)).await;
+    });
     Ok(pool)
 }
 
@@ -297,7 +301,7 @@ pub(crate) async fn diagnose_pool_timeout(pool: &PgPool) -> Error {
     Error::Unavailable(sqlx::Error::Io(std::io::Error::other(cause)))
 }
 
-/// Lets the new connections of a pool with one host use certificate files that were replaced.
+/// Lets the new connections of a pool use certificate files that were replaced.
 async fn follow_renewed_certificates(pool: PgPool) {
     loop {
         tokio::time::sleep(PRIMARY_CHECK_INTERVAL).await;
@@ -305,7 +309,7 @@ async fn follow_renewed_certificates(pool: PgPool) {
     }
 }
 
-/// Switches the pool to the host that accepts writes, and to certificate files that were replaced.
+/// Switches the pool to the host that accepts writes.
 async fn follow_primary_failovers(
     pool: PgPool,
     hosts: Vec<PgConnectOptions>,
@@ -314,7 +318,6 @@ async fn follow_primary_failovers(
 ) {
     loop {
         tokio::time::sleep(PRIMARY_CHECK_INTERVAL).await;
-        pool.set_connect_options(with_current_certificates(&pool.connect_options()));
         if check_writable(&mut primary).await.is_ok() {
             continue;
         }

@@ -60,11 +60,12 @@ pub(crate) const fn abort_at_fail_point(_name: &str) {}
 /// Like [`tongguan_storage::transaction!`], with fail points directly before and after the commit.
 macro_rules! transaction {
     ($step:literal, $db:expr, $error:ty, |$tx:ident| $body:block) => {{
-        let result: ::std::result::Result<_, $error> = tongguan_storage::transaction!($db, |$tx| {
-            // In a block of its own, the body can return early.
-            let result: ::std::result::Result<_, $error> = async { $body }.await;
-            result.inspect(|_| $crate::failpoints::abort_at_fail_point(concat!($step, ".before")))
-        });
+        let result: ::std::result::Result<_, $error> = tongguan_storage::transaction!(
+            $db,
+            $error,
+            |$tx| $body,
+            before_commit: $crate::failpoints::abort_at_fail_point(concat!($step, ".before"))
+        );
         result.inspect(|_| $crate::failpoints::abort_at_fail_point(concat!($step, ".after")))
     }};
 }
