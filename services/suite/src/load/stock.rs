@@ -34,6 +34,15 @@ const FACTS_SINCE_CHARGES: [&str; 19] = [
     Fact::VinPlaceholder.name(),
 ];
 
+/// Facts that a list can state, and that a release with charges may still refuse. No listing has them, because a comparison must
+/// send both sides the same cars.
+const FACTS_OF_LATER_RELEASES: [Fact; 4] = [
+    Fact::Guesses,
+    Fact::PriceIsDeposit,
+    Fact::DrivenWheels,
+    Fact::ModelId,
+];
+
 /// Where the listings of a run come from.
 #[derive(Debug, Clone)]
 pub enum Stock {
@@ -73,8 +82,7 @@ impl Stock {
             .iter_mut()
             .filter_map(|listing| listing.facts.as_mut())
         {
-            // Version 0.4.0 refuses these, and a comparison must send both sides the same cars.
-            for fact in [Fact::Guesses, Fact::PriceIsDeposit] {
+            for fact in FACTS_OF_LATER_RELEASES {
                 facts.fields.remove(fact.name());
             }
             if charges == ChargeEstimation::LeftOut {
