@@ -75,8 +75,7 @@ impl Curl {
         interrupted.wait().unwrap();
 
         // Bytes in transit may still arrive after the first question, so ask for the offset again.
-        for tries in 0..u32::MAX {
-            assert!(tries < 20, "the upload did not go on");
+        for _ in 0..20 {
             let offset = self.upload_offset(sha256);
             assert!(offset > 0);
             let stored = self.json(&path, &["-T", file, "-C", &offset.to_string()]);
@@ -84,7 +83,7 @@ impl Curl {
                 return stored;
             }
         }
-        Value::Null
+        panic!("the upload did not go on");
     }
 }
 

@@ -89,9 +89,10 @@ impl FontFile {
     fn data(&self) -> &[u8] {
         self.data.get_or_init(|| {
             let mut data = Vec::new();
-            ZlibDecoder::new(self.compressed)
-                .read_to_end(&mut data)
-                .map_or_default(|_| data)
+            match ZlibDecoder::new(self.compressed).read_to_end(&mut data) {
+                Ok(_) => data,
+                Err(_) => Vec::new(),
+            }
         })
     }
 

@@ -108,7 +108,7 @@ where
 }
 
 /// Adds the SQL condition that selects the tenants whose reports this tenant's are compared with. A sandbox is compared
-/// only with itself; every other tenant with all that are no sandboxes. [`ReportBatchReader`] has the same rule.
+/// only with itself; every other tenant with all that are no sandboxes.
 fn push_comparable_tenants_condition<'t, D>(
     query: &mut QueryBuilder<D>,
     table: &str,
@@ -123,6 +123,14 @@ fn push_comparable_tenants_condition<'t, D>(
     } else {
         query.push(".").push(inspections::OUTSIDE_SANDBOXES);
     }
+}
+
+/// The same condition as SQL text, for a tenant that stands in a column of the table `asking`.
+fn compare_tenants_of(table: &str, asking: &str) -> String {
+    let outside = inspections::OUTSIDE_SANDBOXES;
+    format!(
+        "({table}.tenant_id = {asking}.tenant_id or ({table}.{outside} and {asking}.{outside}))"
+    )
 }
 
 /// Appends an event to the outbox, in the transaction of the change.

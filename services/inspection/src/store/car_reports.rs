@@ -7,7 +7,7 @@ use tongguan_storage::{self as storage, Column, Database, Lookup, PushRows as _,
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::inspections::InspectionRow;
-use super::{Store, parse_column};
+use super::{Store, compare_tenants_of, parse_column};
 use crate::domain::car_findings::TenantInspection;
 use crate::domain::inspection::Inspection;
 
@@ -44,16 +44,14 @@ impl Lookup for ReportBatchReader {
         database: &Database,
         keys: &[(Tenant, Vin)],
     ) -> storage::Result<Vec<(usize, Vec<ReportRow>)>> {
-        // The rule of `push_comparable_tenants_condition`, for a tenant that stands in a column.
         const SELECT: &str = ")
             select k.key_index, i.unordered, i.tenant_id, i.state, i.verdict, i.superseded_by,
                 i.reason, i.under_review, i.version, i.updated_at, i.findings_dismissed_because,
                 i.packed, case when i.packed is null then i.document end as document
             from k
             join inspections i on i.vin = k.vin
-            where i.tenant_id = k.tenant_id
-               or (i.tenant_id not like 'sandbox-%' and k.tenant_id not like 'sandbox-%')
-            order by i.performed desc, i.id desc";
+            where ";
+        const ORDER: &str = " order by i.performed desc, i.id desc";
 
         let mut by_key: HashMap<usize, Vec<ReportRow>> = HashMap::new();
         let mut offset = 0;
@@ -68,6 +66,7 @@ impl Lookup for ReportBatchReader {
                         Column::int((offset..).take(chunk.len())),
                     ]);
                     query.push(SELECT);
+                    query.push(compare_tenants_of("i", "k")).push(ORDER);
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;
