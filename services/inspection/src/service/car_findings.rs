@@ -102,9 +102,8 @@ impl Findings {
 
         let reports = self
             .store
-            .find_reports_on_cars(&tenant, &[vin])
+            .find_reports_with_remarks(&tenant, &[vin])
             .await?
-            .with_remarks
             .remove(&vin)
             .unwrap_or_default();
 
@@ -130,9 +129,8 @@ impl Findings {
         vins.dedup();
         let reports = self
             .store
-            .find_reports_on_cars(&caller.tenant, &vins)
-            .await?
-            .with_remarks;
+            .find_reports_with_remarks(&caller.tenant, &vins)
+            .await?;
 
         let conclude = |inspection: &Inspection| {
             let of_car = reports

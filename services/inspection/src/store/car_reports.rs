@@ -24,7 +24,6 @@ pub(crate) struct ReportRow {
 }
 
 /// What the reports say about some cars. Each map leaves out the cars without an entry.
-#[derive(Default)]
 pub(crate) struct ReportsOnCars {
     /// The summary of the inspection that counts: the tenant's current one with the latest test. Of
     /// two on one day the later stored one counts, because a repair in the morning is tested in the
@@ -88,30 +87,59 @@ impl Store {
         tenant: &Tenant,
         vins: &[Vin],
     ) -> storage::Result<ReportsOnCars> {
+        let rows_of_cars = self.read_report_rows(tenant, vins).await?;
+
+        let mut newest = HashMap::new();
+        for (vin, rows) in &rows_of_cars {
+            if let Some(row) = rows.iter().find(|row| row.counts_for(tenant)) {
+                newest.insert(*vin, row.inspection.clone().into_summary()?);
+            }
+        }
+
+        Ok(ReportsOnCars {
+            newest,
+            with_remarks: decode_reports_with_remarks(rows_of_cars)?,
+        })
+    }
+
+    /// Only [`ReportsOnCars::with_remarks`], for which most cars need no report decoded.
+    pub(crate) async fn find_reports_with_remarks(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> storage::Result<HashMap<Vin, Vec<TenantInspection>>> {
+        decode_reports_with_remarks(self.read_report_rows(tenant, vins).await?)
+    }
+
+    /// Leaves out the cars without a report.
+    async fn read_report_rows(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> storage::Result<Vec<(Vin, Vec<ReportRow>)>> {
         let lookups = vins
             .iter()
             .map(|vin| self.reader.find((tenant.clone(), *vin)));
         let rows_of_cars = try_join_all(lookups).await?;
 
-        let mut reports = ReportsOnCars::default();
-        for (vin, rows) in vins.iter().zip(rows_of_cars) {
-            let Some(rows) = rows else { continue };
-
-            if let Some(row) = rows.iter().find(|row| row.counts_for(tenant)) {
-                let summary = row.inspection.clone().into_summary()?;
-                reports.newest.insert(*vin, summary);
-            }
-
-            let is_plain = matches!(rows.as_slice(), [row] if row.inspection.is_current_pass());
-            if !is_plain {
-                let decoded = rows.into_iter().map(ReportRow::decode);
-                reports
-                    .with_remarks
-                    .insert(*vin, decoded.collect::<storage::Result<_>>()?);
-            }
-        }
-        Ok(reports)
+        let found = vins.iter().zip(rows_of_cars);
+        Ok(found
+            .filter_map(|(vin, rows)| Some((*vin, rows?)))
+            .collect())
     }
+}
+
+fn decode_reports_with_remarks(
+    rows_of_cars: Vec<(Vin, Vec<ReportRow>)>,
+) -> storage::Result<HashMap<Vin, Vec<TenantInspection>>> {
+    rows_of_cars
+        .into_iter()
+        .filter(|(_, rows)| !matches!(rows.as_slice(), [row] if row.inspection.is_current_pass()))
+        .map(|(vin, rows)| {
+            let reports = rows.into_iter().map(ReportRow::decode);
+            Ok((vin, reports.collect::<storage::Result<_>>()?))
+        })
+        .collect()
 }
 
 impl ReportRow {
