@@ -150,8 +150,10 @@ impl RowChecker<'_> {
 
         let mut object = json!({
             "line": listing.line, "vin": listing.vin, "key": listing.key, "name": listing.name,
-            "answers": answers, "answer": answer,
         });
+        // `json!` would copy the verdicts, which are most of the output.
+        object["answers"] = answers.into();
+        object["answer"] = json!(answer);
         // The facts from the cells include the purchase price.
         if !self.check.cost_args.is_for_buyer() {
             object["facts"] = json!(listing.facts);
