@@ -143,6 +143,15 @@ fn every_check_of_the_debug_build_is_turned_on() {
 }
 
 #[test]
+fn shipped_program_is_fully_optimised() {
+    let manifest = std::fs::read_to_string(workspace_root().join("Cargo.toml")).unwrap();
+    let forgotten = "[profile.release.package]\nwheels.opt-level = \"s\"\n";
+
+    assert_no_violations(manifests::check_dist_undoes_exceptions(&manifest));
+    assert_eq!(manifests::check_dist_undoes_exceptions(forgotten).len(), 1);
+}
+
+#[test]
 fn both_databases_have_the_same_migrations() {
     assert_no_violations(manifests::check_migration_pairs(workspace_root()));
 }

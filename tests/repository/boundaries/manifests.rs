@@ -43,6 +43,27 @@ pub(super) fn check_debug_checks_are_on(manifest: &str, sources: &[SourceFile]) 
         .collect()
 }
 
+/// Finds the exceptions for single crates in the profile `release` that `dist` would inherit.
+pub(super) fn check_dist_undoes_exceptions(manifest: &str) -> Vec<Violation> {
+    let list_settings = |profile: &'static str| {
+        lines_with_sections(manifest)
+            .filter(move |(section, _, line)| *section == profile && !line.starts_with('#'))
+            .filter_map(|(_, number, line)| Some((number, line.split_once(" = ")?)))
+    };
+    let undone: BTreeSet<&str> = list_settings("profile.dist.package")
+        .filter(|(_, (key, value))| *value == if key.ends_with("opt-level") { "3" } else { "1" })
+        .map(|(_, (key, _))| key)
+        .collect();
+
+    list_settings("profile.release.package")
+        .filter(|(_, (key, _))| !undone.contains(key))
+        .map(|(number, (key, _))| {
+            let reason = format!("`[profile.dist.package]` must undo `{key}`");
+            violation(format!("Cargo.toml:{number}"), reason)
+        })
+        .collect()
+}
+
 /// Finds migrations that exist for only one of the two databases.
 pub(super) fn check_migration_pairs(root: &Path) -> Vec<Violation> {
     let mut violations = Vec::new();
