@@ -3,13 +3,12 @@
 use std::str::FromStr;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use tracing::subscriber::Interest;
-use tracing::{Metadata, Subscriber};
-use tracing_subscriber::filter::{FilterExt as _, LevelFilter, dynamic_filter_fn};
+use tracing::Metadata;
+use tracing_subscriber::filter::{FilterExt as _, LevelFilter, dynamic_filter_fn, filter_fn};
 use tracing_subscriber::layer::{Context, Filter};
 use tracing_subscriber::{EnvFilter, Layer, Registry, reload};
 
-use crate::{Error, TASK_SPAN_NAME};
+use crate::{BoxedLayer, Error, TASK_SPAN_NAME};
 
 /// Targets of the transport itself. At `info` their events would drown ours, and their export would create further events.
 const TRANSPORT_TARGETS: [&str; 8] = [
@@ -105,37 +104,26 @@ pub(crate) fn disable_filter_caching<F: Filter<Registry>>(filter: F) -> impl Fil
     filter.and(always)
 }
 
-/// Skips the spans of the steps inside a trace, for a process whose traces nothing collects. A log
-/// line gets its trace id from the span that began the trace.
+/// Returns a layer that skips the spans of the steps inside a trace, for a process whose traces
+/// nothing collects. A log line gets its trace id from the span that began the trace.
 ///
-/// A step is a span without fields, as `#[instrument(skip_all)]` makes it. This is a layer, and no
-/// filter of one: a span that only the log builds would hide its trace from calls to other services.
-pub(crate) struct SkipStepSpans;
-
-fn may_be_step(metadata: &Metadata<'_>) -> bool {
-    metadata.is_span() && metadata.fields().is_empty()
+/// A step is a span without fields, as `#[instrument(skip_all)]` makes it. The layer skips it for
+/// all layers: a span that only the log builds would hide its trace from calls to other services.
+pub(crate) fn skip_step_spans() -> BoxedLayer {
+    let may_be_step = filter_fn(|metadata| {
+        metadata.is_span() && metadata.fields().is_empty() && *metadata.level() <= LevelFilter::INFO
+    });
+    let filter = disable_filter_caching(may_be_step.with_max_level_hint(LevelFilter::INFO));
+    SkipInsideTrace.with_filter(filter).boxed()
 }
 
-impl<S: Subscriber> Layer<S> for SkipStepSpans {
-    fn register_callsite(&self, metadata: &'static Metadata<'static>) -> Interest {
-        if may_be_step(metadata) {
-            Interest::sometimes()
-        } else {
-            Interest::always()
-        }
-    }
+/// Disables each span that its filter selects, unless the span would begin a trace.
+struct SkipInsideTrace;
 
-    fn enabled(&self, metadata: &Metadata<'_>, context: Context<'_, S>) -> bool {
-        let is_inside_trace = || {
-            let parent = context.current_span().metadata();
-            parent.is_some_and(|parent| parent.name() != TASK_SPAN_NAME)
-        };
-        !(may_be_step(metadata) && is_inside_trace())
-    }
-
-    /// This layer wants nothing for itself, so the other layers set the level.
-    fn max_level_hint(&self) -> Option<LevelFilter> {
-        Some(LevelFilter::OFF)
+impl Layer<Registry> for SkipInsideTrace {
+    fn enabled(&self, _: &Metadata<'_>, context: Context<'_, Registry>) -> bool {
+        let parent = context.current_span().metadata();
+        parent.is_none_or(|parent| parent.name() == TASK_SPAN_NAME)
     }
 }
 
@@ -210,12 +198,9 @@ mod tests {
     #[test]
     fn step_span_is_skipped_unless_it_begins_a_trace() {
         let _guard = serialise_tests();
-        let layer = EventRecorder::default().with_filter(LevelFilter::INFO);
-        let subscriber = tracing_subscriber::registry()
-            .with(layer)
-            .with(Some(SkipStepSpans));
+        let log = EventRecorder::default().with_filter(LevelFilter::INFO);
+        let subscriber = tracing_subscriber::registry().with(vec![log.boxed(), skip_step_spans()]);
         let is_step_built = || !tracing::info_span!("step").is_disabled();
-        assert_eq!(subscriber.max_level_hint(), Some(LevelFilter::INFO));
 
         with_default(subscriber, || {
             let task = tracing::info_span!(TASK_SPAN_NAME, task = "update rates");

@@ -41,7 +41,6 @@ pub use filter::LogFilter;
 pub use scrape::{PROMETHEUS_CONTENT_TYPE, prometheus_text};
 pub use variables::{StandardSetting, StandardVariables};
 
-use filter::SkipStepSpans;
 use log_line::WithTraceId;
 use sampler::TraceSampler;
 
@@ -69,7 +68,7 @@ pub struct Telemetry {
 pub fn init(config: &Config, role: &str) -> Result<Telemetry, Error> {
     let Some(endpoint) = config.traces_collector() else {
         let traces = export::non_recording_provider(resource::describe_process(config, role)?);
-        return install(config, role, traces, Some(SkipStepSpans));
+        return install(config, role, traces, Some(filter::skip_step_spans()));
     };
     // An invalid sampler is refused before the exporter starts.
     TraceSampler::new(&config.sampler, config.sample)?;
@@ -97,7 +96,7 @@ fn install(
     config: &Config,
     role: &str,
     traces: SdkTracerProvider,
-    skip_steps: Option<SkipStepSpans>,
+    step_filter: Option<BoxedLayer>,
 ) -> Result<Telemetry, Error> {
     let mut filters = filter::LogFilterBuilder::new(&config.log);
     let resource = resource::describe_process(config, role)?;
@@ -120,6 +119,7 @@ fn install(
             )
             .boxed(),
     ];
+    layers.extend(step_filter);
 
     let scraped_metrics = prometheus::Registry::new();
     let mut metrics = SdkMeterProvider::builder()
@@ -142,7 +142,6 @@ fn install(
 
     tracing_subscriber::registry()
         .with(layers)
-        .with(skip_steps)
         .try_init()
         .map_err(|_| Error::AlreadyInstalled)?;
     global::set_text_map_propagator(TraceContextPropagator::new());
