@@ -126,7 +126,7 @@ fn push_comparable_tenants_condition<'t, D>(
 }
 
 /// The same condition as SQL text, for a tenant that stands in a column of the table `asking`.
-fn compare_tenants_of(table: &str, asking: &str) -> String {
+fn format_comparable_tenants_condition(table: &str, asking: &str) -> String {
     let outside = inspections::OUTSIDE_SANDBOXES;
     format!(
         "({table}.tenant_id = {asking}.tenant_id or ({table}.{outside} and {asking}.{outside}))"

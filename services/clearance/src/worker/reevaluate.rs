@@ -125,7 +125,7 @@ impl Worker {
                     to_judge.push((claim, tracked));
                     evidence.push(current);
                 }
-                // The evidence was read for an earlier version of the case, so the next claim reads it again.
+                // The evidence was read for an earlier version, so the next claim reads it again.
                 _ => {
                     let changed = Error::LeaseLost { id: claim.id };
                     results.push(((claim, tracked), Err(changed)));

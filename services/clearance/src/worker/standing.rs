@@ -80,8 +80,8 @@ impl Worker {
         Ok(StoredStanding::Done)
     }
 
-    /// Reopens a case whose decision is no longer valid, unless it has changed since it was `judged`. Reopening would discard
-    /// what an officer has entered meanwhile, so that case is judged again.
+    /// Reopens a case whose decision is no longer valid, unless it has changed since it was
+    /// `judged`. Reopening would discard what an officer has entered, so that case is judged again.
     pub(super) async fn reopen_judged_case(
         &self,
         claim: &CaseClaim,

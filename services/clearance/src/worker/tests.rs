@@ -21,7 +21,7 @@ use crate::cases::domain::reconcile::tests::sample_case;
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::case::TrackedCase;
 use crate::cases::store::claim::CaseClaim;
-use crate::cases::store::{AuditEvent, ChangeContext};
+use crate::cases::store::{AuditEvent, CaseChange, ChangeContext};
 use crate::certificates::domain::certificate::{CertificateState, Reservation};
 use crate::certificates::store::IssuedCertificate;
 use crate::certificates::store::tests::issued_certificate;
@@ -141,7 +141,21 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
         state: State::Licensed,
         ..sample_case()
     };
-    let (claim, as_judged) = store_and_claim(&worker, &licensed).await;
+    // Only a licensed case is due at once, but officers refuse a READY one.
+    let (claim, _) = store_and_claim(&worker, &licensed).await;
+    let change_case = async |change: CaseChange<'_>| {
+        let idempotency = no_idempotency_key(&worker);
+        let context = change_context(&worker);
+        let changed = worker
+            .case_store
+            .change_case(&idempotency, &context, claim.id, change);
+        changed.await.unwrap()
+    };
+    let make_ready = |case: &mut Case| {
+        case.state = State::Ready;
+        Ok(AuditEvent::new("DECIDED"))
+    };
+    let as_judged = change_case(&make_ready).await;
     let propose = |case: &mut Case| {
         case.override_proposal = Some(OverrideProposal {
             outcome: DecisionOutcome::Refused,
@@ -153,21 +167,14 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
         });
         Ok(AuditEvent::new("OVERRIDE_PROPOSED"))
     };
-    let idempotency = no_idempotency_key(&worker);
-    let proposed = worker
-        .case_store
-        .change_case(&idempotency, &change_context(&worker), claim.id, &propose)
-        .await
-        .unwrap();
+    let proposed = change_case(&propose).await;
     let change = ChangeAfterDecision::export_ban(Ground::OtherCertificate);
     let read_case = async || {
         let found = worker.case_store.find_case(&claim.tenant, claim.id).await;
         found.unwrap().unwrap()
     };
 
-    let late = worker
-        .reopen_judged_case(&claim, &as_judged.case, &change)
-        .await;
+    let late = worker.reopen_judged_case(&claim, &as_judged, &change).await;
 
     assert!(matches!(late, Err(Error::LeaseLost { .. })), "{late:?}");
     assert!(read_case().await.pending_override().is_some());

@@ -7,7 +7,7 @@ use tongguan_storage::{self as storage, Column, Database, Lookup, PushRows as _,
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::inspections::InspectionRow;
-use super::{Store, compare_tenants_of, parse_column};
+use super::{Store, format_comparable_tenants_condition, parse_column};
 use crate::domain::car_findings::TenantInspection;
 use crate::domain::inspection::Inspection;
 
@@ -65,7 +65,9 @@ impl Lookup for ReportBatchReader {
                         Column::int((offset..).take(chunk.len())),
                     ]);
                     query.push(SELECT);
-                    query.push(compare_tenants_of("i", "k")).push(ORDER);
+                    query
+                        .push(format_comparable_tenants_condition("i", "k"))
+                        .push(ORDER);
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;
