@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs the calls of four guides against the demo, and compares what they print with the comments behind them.
+# Runs the README's call of a customs system, and the calls of four guides, against the demo, and compares what they print
+# with the comments behind them.
 #
 #   TONGGUAN_BIN=target/debug/tongguan tests/interop/guides.sh
 #
@@ -10,12 +11,12 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 readonly ROOT=$PWD
 binary=$(realpath -e -- "${TONGGUAN_BIN:?names the tongguan binary}") || exit 2
 work=$(mktemp -d "${TMPDIR:-/tmp}/tongguan-guides.XXXXXX") || exit 2
-demo='' guide=customs
+demo='' page=docs/guides/customs.md
 trap '[[ -z $demo ]] || { kill "$demo"; wait "$demo"; } 2>/dev/null; rm -rf "$work"' EXIT
 trap 'exit 143' INT TERM HUP
 
 fail() {
-    echo "FAILED  docs/guides/$guide.md: $1"
+    echo "FAILED  $page: $1"
     exit 1
 }
 
@@ -23,7 +24,7 @@ for verdict in $(sed -n 's/^  VERDICT_\([A-Z_]*\) = [1-9][0-9]*;$/\1/p' proto/to
     grep -q "^| \`$verdict\` |" docs/reference/border.md || fail "the table of docs/reference/border.md lacks the verdict $verdict"
 done
 
-cd "$work" && mkdir bin && ln -s "$binary" bin/tongguan && ln -s "$ROOT/services" services || exit 2
+cd "$work" && mkdir -p target/debug && ln -s target/debug bin && ln -s "$binary" bin/tongguan && ln -s "$ROOT/services" services || exit 2
 clean=(env -i PATH="$work/bin:$PATH" HOME="$work")
 "${clean[@]}" TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0 tongguan demo --stay >demo.log 2>&1 &
 demo=$!
@@ -35,14 +36,20 @@ while [[ -z $address ]]; do
     address=$(awk '$1 == "gRPC" {print $2; exit}' demo.log)
 done
 
-# The guides share the demo, as they do for a reader who follows one after the other. The calls of each begin where it sets TONGGUAN.
-for guide in customs contracts papers inspectors; do
-    awk '/^TONGGUAN=/ {is_calls = 1} /^```/ {is_code = /sh$/; next} is_calls && is_code' "$ROOT/docs/guides/$guide.md" |
+run_calls() { # a page, and the patterns of the lines at which its calls begin and, optionally, end
+    page=$1
+    awk -v first="$2" -v last="${3:-}" 'last && $0 ~ last {is_calls = 0} $0 ~ first {is_calls = 1} /^```/ {is_code = /sh$/; next} is_calls && is_code' "$ROOT/$page" |
         sed "s/127\.0\.0\.1:7070/$address/" >calls.sh
     sed -n 's/.*  # //p' calls.sh >expected
     [[ -s expected ]] || fail 'no call states its result'
 
     "${clean[@]}" timeout 120 bash -u calls.sh >printed 2>&1
     diff -u expected printed || fail 'the calls print something else'
-    echo "ok      docs/guides/$guide.md: $(wc -l <expected) results"
+    echo "ok      $page: $(wc -l <expected) results"
+}
+
+# The pages share the demo, as they do for a reader who follows one after the other.
+run_calls README.md '^## For a customs system' '^## '
+for guide in customs contracts papers inspectors; do
+    run_calls "docs/guides/$guide.md" '^TONGGUAN='
 done

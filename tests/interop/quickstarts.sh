@@ -231,14 +231,14 @@ connections() { # of two suites of its own
 integration_guide() { PATH=${python%/*}:$PATH TONGGUAN_BIN=$binary tests/interop/integration.sh; }
 
 readme_call() { # the figures change with the day, so only their presence is checked
-    sed -n '/^grpcurl /,/^```$/p' README.md | sed "\$d; s|127.0.0.1:7070|${TONGGUAN#http://}|" | bash -eu >"$work/call.out" &&
+    sed -n '/^grpcurl .*Bearer/,/^```$/p' README.md | sed "\$d; s|127.0.0.1:7070|${TONGGUAN#http://}|" | bash -eu >"$work/call.out" &&
         says "$work/call.out" '"line": "Kazakhstan: for a private buyer, may not go; for a company, may go' '"likely": ' '"rule": "KZ-AGE-02"'
 }
 
 snippets() { (cd "$work/typescript" && "$python" "$root/tests/interop/snippets.py" "$@"); }
 
 readmes=("$root/$CLIENTS/README.md" "$root/$CLIENTS/python/README.md" "$root/$CLIENTS/typescript/README.md")
-readmes+=("$root/README.md" "$root/docs/guides/integration.md")
+readmes+=("$root/docs/guides/integration.md")
 
 check 'clone: made' make_clone || finish
 check 'tools: installed' install_tools || finish

@@ -30,12 +30,13 @@ stop_all() {
     done 2>/dev/null
 }
 
-block() { # the commands under this heading of the README
+block() { # the commands under this heading of the README, or of the page that is named second
     awk -v heading="## $1" '/^## / {is_here = index($0, heading) == 1} /^```/ {is_code = /sh$/; next} is_here && is_code' \
-        "$ROOT/services/$folder/README.md" | sed "s/127\.0\.0\.1/$HOST/g"
+        "$ROOT/${2:-services/$folder/README.md}" | sed "s/127\.0\.0\.1/$HOST/g"
 }
 
 start() { # a command that serves
+    : >"$folder.log" # an earlier start has left the line that is awaited
     "${clean[@]}" bash -c "$1" >"$folder.log" 2>&1 &
     local deadline=$((SECONDS + 120))
     until grep -q ' serves ' "$folder.log"; do
@@ -94,6 +95,12 @@ done
 stop_all
 
 folder=registry
+{ read -r serve && read -r call; } < <(block 'For a team' README.md)
+start "$serve"
+[[ $("${clean[@]}" bash -c "$call") == "${call##*  # }" ]] || fail "the main README's call prints something else"
+stop_all
+echo 'ok      README.md: the registry runs alone'
+
 [[ $("${clean[@]}" tongguan-registry migrate) == 'registry: up to date' ]] || fail 'migrate failed'
 token=$("${clean[@]}" tongguan-registry token --role exporter --tenant demo --organisation 91654004MA8TGD002K)
 jq .vehicle "$ROOT"/services/suite/dossiers/01-*.json >vehicle.json
