@@ -169,7 +169,8 @@ fn list_all_slips() -> Vec<Slip> {
 
 #[test]
 fn every_entry_that_concerns_a_car_has_a_pair() {
-    let (table, _) = PAGE
+    let (_, from_entries) = PAGE.split_once("## Entries and their corrections").unwrap();
+    let (table, _) = from_entries
         .split_once("## Writes that have no correction")
         .unwrap();
     let rows = table.lines().filter(|line| line.starts_with("| ")).skip(1);
