@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs the commands in the README of each folder of services/, and compares what they print with the comments behind them. The gateway's
 # check thus passes through the five programs. Then `tongguan serve registry` takes the place of `tongguan-registry`.
+# It also runs the main README's example of one service.
 #
 #   TONGGUAN_BIN=target/debug/tongguan TONGGUAN_PROGRAMS=target/debug tests/interop/services.sh
 #
@@ -95,9 +96,9 @@ done
 stop_all
 
 folder=registry
-{ read -r serve && read -r call; } < <(block 'For a team' README.md)
+{ read -r serve && read -r call; } < <(block 'For a team' README.md) || fail 'the main README lacks its two lines'
 start "$serve"
-[[ $("${clean[@]}" bash -c "$call") == "${call##*  # }" ]] || fail "the main README's call prints something else"
+[[ $("${clean[@]}" timeout 60 bash -c "$call") == "${call##*  # }" ]] || fail "the main README's call prints something else"
 stop_all
 echo 'ok      README.md: the registry runs alone'
 
