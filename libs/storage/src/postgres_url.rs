@@ -54,6 +54,10 @@ impl QueryParameters {
     }
 
     /// Returns a parameter, or else libpq's variable for it, which sqlx reads too. An empty value counts as none.
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "libpq's variables are no settings of ours"
+    )]
     fn get_or_variable(&self, names: &[&str], variable: &str) -> Option<String> {
         self.get(names)
             .map(str::to_owned)
