@@ -462,7 +462,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, registry]
           envFrom:
@@ -562,7 +562,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, inspection]
           envFrom:
@@ -665,7 +665,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, maintenance]
           envFrom:
@@ -765,7 +765,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, destinations]
           envFrom:
@@ -861,7 +861,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, clearance]
           envFrom:
@@ -963,7 +963,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, gateway, console]
           envFrom:
@@ -1197,7 +1197,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [migrate, registry, inspection, maintenance, destinations, clearance, gateway]
           env:

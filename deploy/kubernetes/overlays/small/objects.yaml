@@ -424,7 +424,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, registry]
           envFrom:
@@ -524,7 +524,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, inspection]
           envFrom:
@@ -617,7 +617,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, maintenance]
           envFrom:
@@ -711,7 +711,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, destinations]
           envFrom:
@@ -801,7 +801,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, clearance]
           envFrom:
@@ -897,7 +897,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [serve, gateway, console]
           envFrom:
@@ -1121,7 +1121,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.6.0"
+          image: "registry.example/tongguan:0.7.0"
           imagePullPolicy: IfNotPresent
           args: [migrate, registry, inspection, maintenance, destinations, clearance, gateway]
           env:
