@@ -153,7 +153,7 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
     };
     let make_ready = |case: &mut Case| {
         case.state = State::Ready;
-        Ok(AuditEvent::new("DECIDED"))
+        Ok(AuditEvent::new("DECIDED_AGAIN"))
     };
     let as_judged = change_case(&make_ready).await;
     let propose = |case: &mut Case| {
