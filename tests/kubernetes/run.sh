@@ -205,7 +205,9 @@ waits_for_its_database() { curl -sS "http://$(pod_addresses registry):7071/ready
 
 step_database_outage() {
     kube scale statefulset tongguan-postgres --replicas=0
-    kube delete pod --force --grace-period=0 -l 'app.kubernetes.io/component in (postgres,registry)'
+    # Not by force: the old PostgreSQL would go on beside the new one, and its last commits would be lost.
+    kube delete pod --now --ignore-not-found tongguan-postgres-0
+    kube delete pod --force --grace-period=0 -l app.kubernetes.io/component=registry
     within 60 waits_for_its_database
     curl -fsS "http://$(pod_addresses registry):7071/livez"
 
