@@ -87,6 +87,12 @@ const VERSION_0_6_0: Release = Release {
     route_count: 274,
 };
 
+const VERSION_0_7_0: Release = Release {
+    name: "0.7.0",
+    format: StorageFormat::Compact,
+    route_count: 284,
+};
+
 /// The calls that the release answered.
 #[derive(Deserialize)]
 struct RecordedCalls {
@@ -583,3 +589,4 @@ release_tests!(version_0_3_0, VERSION_0_3_0);
 release_tests!(version_0_4_0, VERSION_0_4_0);
 release_tests!(version_0_5_0, VERSION_0_5_0);
 release_tests!(version_0_6_0, VERSION_0_6_0);
+release_tests!(version_0_7_0, VERSION_0_7_0);

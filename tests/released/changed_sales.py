@@ -1,10 +1,11 @@
 """Records sales that changed after their invoices and buyer links were issued."""
 
+import json
 from pathlib import Path
 
-from accounts import EXPORTER, start_session
+from accounts import COMPANY_CODE, COMPANY_NAME, EXPORTER, start_session
 from cases import inspect, load_dossier, officer_for, register
-from release import ANONYMOUS, Json, Release, select_fields
+from release import ANONYMOUS, Json, Release, caller, select_fields
 
 OFFICER = officer_for(EXPORTER)
 # The stored fields of a car. The server computes tasks and charges for each request, so the recording omits them.
@@ -122,7 +123,7 @@ class ChangedSales:
         self.release.write(OFFICER, f"{batch}:return", {"reason": "The contract lacks the buyer's seal."})
 
     def sign_contract(self) -> None:
-        """Issues a sales contract with the company's clauses, files its scan, and revises it for a new price."""
+        """Issues a sales contract with the company's clauses, files two scans of it, and revises it for a new price."""
         release = self.release
         clauses = {"after_sales": {"zh": "卖方供应配件。", "en": "The Seller supplies parts."}}
         release.post(EXPORTER, "/v1/company:save", {"company": {"clauses": clauses}, "update_mask": "clauses"})
@@ -135,9 +136,49 @@ class ChangedSales:
         paper = release.post(EXPORTER, "/v1/papers:issue", {"kind": "sales-contract", "contract_id": contract_id})
         scan = {"sha256": release.upload(EXPORTER, SIGNED_CONTRACT), "sealed": True}
         release.post(EXPORTER, f"/v1/paperPrints/{paper['paperId']}:attachScan", scan)
+        scan["sha256"] = release.upload(EXPORTER, SIGNED_CONTRACT + b"\n")
+        release.post(EXPORTER, f"/v1/paperPrints/{paper['paperId']}:attachScan", scan)
 
         self.post_batch("/v1/cars:batchUpdate", {"cars": [{"case_id": case_id, "price": "7900"}]})
         release.post(EXPORTER, "/v1/papers:issue", {"paper_id": paper["paperId"]})
+
+    def clear_declaration(self) -> None:
+        """Takes a licence through a whole declaration, and takes a wrong arrival back."""
+        release, customs = self.release, caller("customs_officer", tenant="customs")
+        car = self.load_as_own_car("15-uz-181-days-no-letter")
+        case_id = self.add_car(self.create_contract(car, "Tashkent Sample Autos"), car, "declared", "9000")
+        self.license_car(case_id, car)
+        licensed = release.send(EXPORTER, "GET", f"/v1/cars/{case_id}")["answer"]
+
+        declaration = {
+            "declaration_number": "516620260000000001",
+            "licence_number": licensed["licenceNumber"],
+            "exporter_code": COMPANY_CODE,
+            "destination": car["destination"],
+            "commodity_code": car["trip"]["commodity_code"],
+            "quantity": 1,
+            "cars": [{"vin": licensed["vin"]}],
+        }
+        for step in ("reserve", "clear"):
+            release.post(customs, f"/v1/exportDeclarations:{step}", {"declaration": declaration})
+        departure = {"date": {"year": 2026, "month": 3, "day": 2}, "port": "Nansha"}
+        release.post(customs, "/v1/exportDeclarations:recordExit", {"declaration": declaration, **departure})
+
+        certificate = f"/v1/certificates/{licensed['certificateId']}"
+        qr_text = release.send(customs, "GET", certificate)["answer"]["qrText"]
+        release.post(customs, "/v1/certificates:recordArrival", {"qr_text": qr_text})
+        release.post(customs, f"{certificate}:takeBackArrival", {"reason": "The ship has not arrived yet."})
+
+    def suspend_certificate(self) -> None:
+        """Reports a certified car stolen, so that its case stores the grounds of a suspension."""
+        car = self.load_as_own_car("17-kz-180-days-with-letter")
+        case_id = self.add_car(self.create_contract(car, "Almaty Sample Cars"), car, "suspended", "14000")
+        self.license_car(case_id, car)
+
+        self.release.post(OFFICER, f"/v1/vehicles/{car['vehicle']['vin']}:recordStatus", {"letters": ["C"]})
+        # Reading the car stores its suspension.
+        self.release.send(EXPORTER, "GET", f"/v1/cars/{case_id}")
+        assert self.release.send(EXPORTER, "GET", f"/v1/cases/{case_id}")["answer"]["suspendedBecause"]
 
     def record_reads(self) -> None:
         release = self.release
@@ -170,6 +211,15 @@ class ChangedSales:
             request = {"secret": secret, "kind": "invoice"}
             download = release.send(EXPORTER, "POST", "/v1/buyerLinks:download", request, ANONYMOUS)
             release.record("access", select_fields(download, ["paperNumber", "printNumber", "revision"]))
+
+    def load_as_own_car(self, name: str) -> Json:
+        """Loads the sample of another exporter, with this company in its place."""
+        car = load_dossier(self.dossiers, name)
+        text = json.dumps(car, ensure_ascii=False)
+        own: Json = json.loads(
+            text.replace(car["exporter"]["code"], COMPANY_CODE).replace(car["exporter"]["name"], COMPANY_NAME)
+        )
+        return own
 
     def post_batch(self, path: str, request: Json) -> list[str]:
         """Makes a call that must succeed for each car, and returns the ids of their cases."""

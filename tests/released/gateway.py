@@ -1,4 +1,4 @@
-"""Records a job, a webhook, and the answer of every route."""
+"""Records a job, a webhook, a catalogue of models, and the answer of every route."""
 
 import re
 import threading
@@ -42,6 +42,14 @@ def use_gateway(release: Release) -> None:
         time.sleep(0.1)
     for path in ("/v1/webhooks/endpoints", deliveries):
         release.read(caller("integrator"), path)
+
+
+def upload_catalogue(release: Release) -> None:
+    """Stores a catalogue of one invented model."""
+    seller = caller("marketplace_agent", tenant="catalogued")
+    models = "车型名称,能源类型,排量(mL),最大功率(kW)\n远行 2022款 2.0T 豪华型,汽油,1984,140\n"
+    release.send_file(seller, "POST", "/v1/modelCatalogue:upload", models.encode(), "text/csv")
+    release.read(seller, "/v1/modelCatalogue")
 
 
 def call_every_route(release: Release) -> None:

@@ -21,7 +21,7 @@ from pathlib import Path
 from accounts import record_accounts, record_api_keys, set_up_company
 from cases import clear, load_dossier, sell, settle_finding
 from changed_sales import ChangedSales
-from gateway import call_every_route, use_gateway
+from gateway import call_every_route, upload_catalogue, use_gateway
 from release import Release
 
 SERVICES = ["registry", "maintenance", "destinations", "inspection", "clearance", "gateway"]
@@ -66,6 +66,7 @@ def record_calls(release: Release, dossiers: Path) -> None:
         sell(release, load_dossier(dossiers, SOLD_CAR))
         settle_finding(release, load_dossier(dossiers, FLOODED_CAR), bodies)
         use_gateway(release)
+        upload_catalogue(release)
 
         sales.renew_sale(expiring_case_id)
         sales.move_sales()
@@ -73,6 +74,8 @@ def record_calls(release: Release, dossiers: Path) -> None:
         sales.correct_vin()
         sales.return_application()
         sales.sign_contract()
+        sales.clear_declaration()
+        sales.suspend_certificate()
         sales.record_reads()
 
         record_accounts(release)

@@ -102,13 +102,14 @@ class Release:
         except urllib.error.HTTPError as error:
             return {**call, "status": error.code, "answer": None if method == "HEAD" else json.load(error)}
 
+    def send_file(self, caller: Json, method: str, path: str, file: bytes, media_type: str) -> None:
+        headers = {"authorization": f"Bearer {self.token(caller)}", "content-type": media_type}
+        request = urllib.request.Request(f"http://{self.address}{path}", file, headers, method=method)
+        urllib.request.urlopen(request, timeout=30).close()
+
     def upload(self, caller: Json, file: bytes) -> str:
         sha256 = hashlib.sha256(file).hexdigest()
-        headers = {"authorization": f"Bearer {self.token(caller)}", "content-type": "application/pdf"}
-        request = urllib.request.Request(
-            f"http://{self.address}/v1/documentFiles/{sha256}", file, headers, method="PUT"
-        )
-        urllib.request.urlopen(request, timeout=30).close()
+        self.send_file(caller, "PUT", f"/v1/documentFiles/{sha256}", file, "application/pdf")
         return sha256
 
     def record(self, kind: str, call: Json) -> Any:
