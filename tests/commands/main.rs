@@ -16,6 +16,7 @@ mod days;
 mod demo;
 mod doctor;
 mod external_systems;
+mod host_address;
 mod import_again;
 mod import_file;
 mod pseudo_language;

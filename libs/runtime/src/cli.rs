@@ -1,5 +1,6 @@
 //! The commands that `tongguan` and the program of each service share, and their exit codes.
 
+mod host_address;
 mod language;
 pub mod migrate;
 pub mod output;
@@ -87,8 +88,12 @@ pub fn to_exit_code(result: Result<(), CommandError>) -> ExitCode {
     }
 }
 
-/// Runs a program's command on a thread with a large stack.
-pub fn run_on_large_stack(command: fn() -> ExitCode) -> ExitCode {
+/// Prepares the process of a program, and runs its command on a thread with a large stack.
+pub fn run_program(command: fn() -> ExitCode) -> ExitCode {
+    if let Some(exit_code) = host_address::restart_if_set() {
+        return exit_code;
+    }
+
     let thread = thread::Builder::new()
         .name("command".to_owned())
         .stack_size(STACK_BYTES);

@@ -49,7 +49,7 @@ enum Command {
 
 /// Runs the program of the service whose settings are `S`.
 pub fn main<S: Service + Default + Serialize + DeserializeOwned>() -> ExitCode {
-    cli::run_on_large_stack(|| {
+    cli::run_program(|| {
         let name = format!("tongguan-{}", S::default().role());
         let command = Cli::command()
             .name(&*name.leak())

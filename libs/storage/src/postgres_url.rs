@@ -19,7 +19,6 @@ const MODE: &[&str] = &["sslmode", "ssl-mode"];
 const AUTHORITIES: &[&str] = &["sslrootcert", "ssl-root-cert", "ssl-ca"];
 const CLIENT_CERTIFICATE: &[&str] = &["sslcert", "ssl-cert"];
 const CLIENT_KEY: &[&str] = &["sslkey", "ssl-key"];
-const HOST_ADDRESS: &[&str] = &["hostaddr"];
 const STATEMENT_CACHE: &[&str] = &["statement-cache-capacity"];
 
 /// What a client checks before it sends its password to a server.
@@ -130,19 +129,17 @@ pub(crate) fn parse_host(url: &str) -> Result<PgConnectOptions> {
     let parameters = QueryParameters::parse(url);
     refuse_unsupported_security_options(&parameters)?;
 
-    let mut options = PgConnectOptions::from_str(url)
+    // `hostaddr` is another name of `host`, so that we verify and report the server that we reach.
+    let url = url
+        .replace("?hostaddr=", "?host=")
+        .replace("&hostaddr=", "&host=");
+
+    let mut options = PgConnectOptions::from_str(&url)
         .map_err(|error| Error::Url(error.to_string()))?
         // PgBouncer refuses this start-up parameter by default. PostgreSQL 12 and later send exact numbers without it.
         .extra_float_digits(None::<i8>);
     if parameters.get(STATEMENT_CACHE).is_none() {
         options = options.statement_cache_capacity(STATEMENT_CACHE_CAPACITY);
-    }
-
-    // This address is where the connection goes, so it decides whether the server is local.
-    if let Some(address) = parameters.get_or_variable(HOST_ADDRESS, "PGHOSTADDR")
-        && (parameters.get(HOST_ADDRESS).is_some() || is_local(&options))
-    {
-        options = options.host(&address);
     }
 
     let options = apply_sslrootcert(options, &parameters)?;
@@ -365,6 +362,8 @@ mod tests {
         assert_eq!(remote.unwrap(), ServerVerification::Nothing);
         let local = check_of("hostaddr=127.0.0.1");
         assert_eq!(local.unwrap(), ServerVerification::Local);
+        let last_wins = check_of("hostaddr=127.0.0.1&host=db.example");
+        assert_eq!(last_wins.unwrap(), ServerVerification::Nothing);
     }
 
     #[test]

@@ -7,5 +7,5 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
     tongguan_scans::launch_if_requested()
-        .unwrap_or_else(|| tongguan_runtime::cli::run_on_large_stack(tongguan::cli::main))
+        .unwrap_or_else(|| tongguan_runtime::cli::run_program(tongguan::cli::main))
 }
