@@ -281,7 +281,7 @@ pub enum Error {
     OverrideDiffers,
     /// The worker's claim is stale, or another writer changed the case first.
     #[error("case {id} was changed by another writer; read it again")]
-    LeaseLost {
+    WriteConflict {
         /// The case.
         id: Uuid,
     },
@@ -508,7 +508,7 @@ impl Error {
             Self::PersonRequired => (Code::PermissionDenied, ErrorReason::SecondPersonRequired),
             Self::EtagMismatch { .. }
             | Self::ChangedMeanwhile { .. }
-            | Self::LeaseLost { .. }
+            | Self::WriteConflict { .. }
             | Self::Stale(_) => (Code::Aborted, ErrorReason::EtagMismatch),
             Self::Illegal(_)
             | Self::NoPendingOverride

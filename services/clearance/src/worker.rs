@@ -262,7 +262,7 @@ impl Worker {
         let (count, should_release) = match result {
             Ok(released) => (1, !released),
             // Another caller may have changed the case meanwhile, such as an exporter who withdrew it. Nothing is lost.
-            Err(Error::Illegal(_) | Error::LeaseLost { .. }) => (1, true),
+            Err(Error::Illegal(_) | Error::WriteConflict { .. }) => (1, true),
             Err(error) => {
                 tracing::warn!(%error, case = %claim.id, "a case could not be processed; it is tried again");
                 // A conflict with another writer ends soon. After other errors, the case keeps its lease, which delays the retry.
@@ -312,7 +312,7 @@ impl Worker {
 
     /// Reminds the exporter that the deregistration is due, or overdue.
     async fn remind_of_deregistration(&self, claim: &CaseClaim, case: &Case) -> Result<(), Error> {
-        let Some(deadline) = case.deregister_by else {
+        let (Some(deadline), None) = (case.deregister_by, case.deregistered) else {
             return Ok(());
         };
         let (kind, sentence) = describe_reminder(deadline, self.clock.today_in_china());
@@ -320,20 +320,22 @@ impl Worker {
         let next = next_reminder_time(deadline, &self.config.deregistration_reminder_days, now);
 
         let change = |case: &mut Case| {
-            if case.deregister_by != Some(deadline) || case.deregistered.is_some() {
-                return Err(Error::LeaseLost { id: case.id });
-            }
             case.remind_at = next;
             Ok(AuditEvent::with_reason(kind, &sentence))
         };
-        self.change_case(claim, &change).await
+        self.change_case(claim, case, &change).await
     }
 
-    /// Changes a claimed case in the name of the service.
-    async fn change_case(&self, claim: &CaseClaim, change: CaseChange<'_>) -> Result<(), Error> {
+    /// Changes a claimed case in the name of the service, unless another writer was faster.
+    async fn change_case(
+        &self,
+        claim: &CaseClaim,
+        as_read: &Case,
+        change: CaseChange<'_>,
+    ) -> Result<(), Error> {
         let context = self.callers.system_context(&claim.tenant);
         self.queue
-            .change_claimed_case(claim, &context, change)
+            .change_claimed_case(claim, as_read, &context, change)
             .await
     }
 
@@ -396,7 +398,7 @@ fn expire_reservation_or_certificate(
     // `issued.state` is already as of now, so a live certificate of a reserved case means that the reservation has run out.
     let has_ended = expired || reserved && issued.state == CertificateState::Live;
     if !has_ended {
-        return Err(Error::LeaseLost { id: case.id });
+        return Err(Error::WriteConflict { id: case.id });
     }
 
     if reserved {

@@ -10,7 +10,7 @@ use tongguan_vocabulary::{ClockOffset, Tenant};
 use tracing::Instrument as _;
 use uuid::Uuid;
 
-use super::standing::{StoredStanding, reopen};
+use super::standing::StoredStanding;
 use super::{MAX_CONCURRENT, Worker, group_by_tenant};
 use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::ground::Ground;
@@ -311,7 +311,7 @@ impl Worker {
             .filter(|pending| outcome.already_exported.contains(&pending.claim.id))
         {
             let change = ChangeAfterDecision::export_ban(Ground::OtherCertificate);
-            self.change_case(&pending.claim, &|case| reopen(case, &change))
+            self.reopen_case(&pending.claim, &pending.tracked.case, &change)
                 .await?;
         }
 

@@ -103,7 +103,7 @@ impl Worker {
             {
                 results.push(((claim, tracked), Ok(judged)));
             } else {
-                changed_evidence.insert(claim.id, (tracked.case.version, current));
+                changed_evidence.insert(claim.id, (tracked.case, current));
                 changed_claims.push(claim);
             }
         }
@@ -121,13 +121,13 @@ impl Worker {
         let mut evidence = Vec::with_capacity(reloaded.len());
         for (claim, tracked) in reloaded {
             match changed_evidence.remove(&claim.id) {
-                Some((version, current)) if version == tracked.case.version => {
+                Some((earlier, current)) if is_evidence_usable(&earlier, &tracked.case) => {
                     to_judge.push((claim, tracked));
                     evidence.push(current);
                 }
-                // The evidence was read for an earlier version, so the next claim reads it again.
+                // The next claim reads the evidence again.
                 _ => {
-                    let changed = Error::LeaseLost { id: claim.id };
+                    let changed = Error::WriteConflict { id: claim.id };
                     results.push(((claim, tracked), Err(changed)));
                 }
             }
@@ -141,4 +141,15 @@ impl Worker {
         results.extend(to_judge.into_iter().zip(judged));
         results
     }
+}
+
+/// True if `case` may be judged by evidence that was read for its `earlier` version.
+///
+/// Older evidence must not undo a newer step, such as a suspension or an officer's proposal. A
+/// valid certificate has no such step, and its exporter must not delay a suspension by edits.
+pub(super) fn is_evidence_usable(earlier: &Case, case: &Case) -> bool {
+    let has_valid_certificate =
+        |case: &Case| case.is_certified() && case.suspended_because.is_none();
+
+    earlier.version == case.version || has_valid_certificate(earlier) && has_valid_certificate(case)
 }

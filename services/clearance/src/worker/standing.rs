@@ -67,37 +67,34 @@ impl Worker {
                 }
                 return Ok(StoredStanding::Approved(tracked, approval));
             }
-            (Standing::Reopen(change), _) => self.reopen_judged_case(claim, case, &change).await?,
+            (Standing::Reopen(change), _) => self.reopen_case(claim, case, &change).await?,
             (Standing::Suspend(change), _) => self.suspend_case(claim, case, &change).await?,
             (Standing::Reinstate(approval), _) => {
                 self.reinstate_certificate(claim, case, &approval, to_confirm)
                     .await?;
             }
             (Standing::Lapse, _) if case.is_certified() => self.handle_expiry(claim, case).await?,
-            (Standing::Lapse, _) => self.expire_uncertified_case(claim).await?,
+            (Standing::Lapse, _) => self.expire_uncertified_case(claim, case).await?,
             (Standing::HeldByClock, _) => return Ok(StoredStanding::HeldByClock(tracked)),
         }
         Ok(StoredStanding::Done)
     }
 
-    /// Reopens a case whose decision is no longer valid, unless it has changed since it was
-    /// `judged`. Reopening would discard what an officer has entered, so that case is judged again.
-    pub(super) async fn reopen_judged_case(
+    /// Reopens a case whose decision is no longer valid.
+    pub(super) async fn reopen_case(
         &self,
         claim: &CaseClaim,
         judged: &Case,
         change: &ChangeAfterDecision,
     ) -> Result<(), Error> {
-        let reopen_if_unchanged = |case: &mut Case| {
-            if case.version != judged.version {
-                return Err(Error::LeaseLost { id: case.id });
-            }
-            reopen(case, change)
+        let reopen = |case: &mut Case| {
+            case.reopen(change)?;
+            Ok(AuditEvent::with_reason("EVIDENCE_CHANGED", &change.reason))
         };
-        self.change_case(claim, &reopen_if_unchanged).await
+        self.change_case(claim, judged, &reopen).await
     }
 
-    async fn expire_uncertified_case(&self, claim: &CaseClaim) -> Result<(), Error> {
+    async fn expire_uncertified_case(&self, claim: &CaseClaim, judged: &Case) -> Result<(), Error> {
         let expire = |case: &mut Case| {
             case.apply_event(Event::Expire)?;
             let limit = case
@@ -106,7 +103,7 @@ impl Worker {
             let reason = format!("{limit} ended before the certificate was issued");
             Ok(AuditEvent::with_reason("EXPIRED", &reason))
         };
-        self.change_case(claim, &expire).await
+        self.change_case(claim, judged, &expire).await
     }
 
     /// Stores the result of a re-evaluation that confirmed the decision. If people decided, only the vehicle data and the last day
@@ -150,7 +147,7 @@ impl Worker {
         let saved = self.queue.save_updates(&context, &mut updates).await?;
         let [CaseUpdate { tracked, .. }] = updates;
         if saved.is_empty() {
-            return Err(Error::LeaseLost { id: claim.id });
+            return Err(Error::WriteConflict { id: claim.id });
         }
         Ok(tracked.mark_as_stored())
     }
@@ -210,9 +207,4 @@ impl Worker {
             .or(case.decision.take());
         (outputs, AuditEvent::with_reason("DECIDED_AGAIN", &packs))
     }
-}
-
-pub(super) fn reopen(case: &mut Case, change: &ChangeAfterDecision) -> Result<AuditEvent, Error> {
-    case.reopen(change)?;
-    Ok(AuditEvent::with_reason("EVIDENCE_CHANGED", &change.reason))
 }

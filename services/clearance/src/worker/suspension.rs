@@ -61,7 +61,7 @@ impl Worker {
                 "as the registry has it",
             ))
         };
-        self.change_case(claim, &deregister).await
+        self.change_case(claim, case, &deregister).await
     }
 
     /// Suspends the certificate of a case as it was `judged`. If the certificate was already used, only an event is recorded.
@@ -99,17 +99,15 @@ impl Worker {
             ("INSPECTION_TO_CONFIRM", inspection)
         };
 
+        let Some(certificate) = case.certificate.filter(|_| case.is_certified()) else {
+            return Ok(());
+        };
+
         let record = |case: &mut Case| {
-            // The certificate may have ended since the case was read.
-            let has_certificate = case.is_certified();
-            let certificate = case
-                .certificate
-                .filter(|_| has_certificate)
-                .ok_or(Error::LeaseLost { id: case.id })?;
             inspection.clone_into(&mut case.inspection_to_confirm);
             Ok(AuditEvent::with_reason(kind, reason).with_certificate(certificate))
         };
-        self.change_case(claim, &record).await
+        self.change_case(claim, case, &record).await
     }
 
     /// Reinstates a suspended certificate once the reason is gone. A used one only loses its recorded change.
@@ -144,7 +142,8 @@ impl Worker {
         self.change_certificate(claim, case, &reinstate).await
     }
 
-    /// Changes the certificate of a claimed case in the name of the service.
+    /// Changes the certificate of a claimed case in the name of the service. The case may have
+    /// changed meanwhile, because no edit may delay a suspension or an expiry.
     pub(super) async fn change_certificate(
         &self,
         claim: &CaseClaim,
@@ -162,7 +161,7 @@ impl Worker {
             .await
         {
             // Another caller has changed the certificate since it was read, so the car is judged again.
-            Err(Error::Certificate(_)) => Err(Error::LeaseLost { id: claim.id }),
+            Err(Error::Certificate(_)) => Err(Error::WriteConflict { id: claim.id }),
             result => result,
         }
     }

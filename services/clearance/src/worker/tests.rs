@@ -12,6 +12,7 @@ use tonic::Status;
 use uuid::Uuid;
 
 use super::certify::CertifiableCase;
+use super::reevaluate::is_evidence_usable;
 use super::{Worker, expire_reservation_or_certificate};
 use crate::cases::domain::case::OverrideProposal;
 use crate::cases::domain::decision::{ChangeAfterDecision, DecisionOutcome};
@@ -87,6 +88,20 @@ async fn store_and_claim(worker: &Worker, case: &Case) -> (CaseClaim, TrackedCas
         .remove(0)
 }
 
+/// Changes a case as a caller does, who has no claim on it.
+async fn change_as_caller(worker: &Worker, id: Uuid, change: CaseChange<'_>) -> Case {
+    worker
+        .case_store
+        .change_case(
+            &no_idempotency_key(worker),
+            &change_context(worker),
+            id,
+            change,
+        )
+        .await
+        .unwrap()
+}
+
 #[tokio::test]
 async fn a_case_whose_certificate_cannot_be_created_waits_until_its_lease_ends() {
     let worker = idle_worker().await;
@@ -120,18 +135,15 @@ async fn revoked_certificate_needs_no_inspection_confirmation() {
         case.apply_event(Event::Invalidate)?;
         Ok(AuditEvent::new("INVALIDATED"))
     };
-    let once = no_idempotency_key(&worker);
-    let entry = change_context(&worker);
-    worker
-        .case_store
-        .change_case(&once, &entry, claim.id, &revoke)
-        .await
-        .unwrap();
+    change_as_caller(&worker, claim.id, &revoke).await;
 
     let noted = worker
         .record_inspection_to_confirm(&claim, &tracked.case, "report-1")
         .await;
-    assert!(matches!(noted, Err(Error::LeaseLost { .. })), "{noted:?}");
+    assert!(
+        matches!(noted, Err(Error::WriteConflict { .. })),
+        "{noted:?}"
+    );
 }
 
 #[tokio::test]
@@ -143,19 +155,11 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
     };
     // Only a licensed case is due at once, but officers refuse a READY one.
     let (claim, _) = store_and_claim(&worker, &licensed).await;
-    let change_case = async |change: CaseChange<'_>| {
-        let idempotency = no_idempotency_key(&worker);
-        let context = change_context(&worker);
-        let changed = worker
-            .case_store
-            .change_case(&idempotency, &context, claim.id, change);
-        changed.await.unwrap()
-    };
     let make_ready = |case: &mut Case| {
         case.state = State::Ready;
         Ok(AuditEvent::new("DECIDED_AGAIN"))
     };
-    let as_judged = change_case(&make_ready).await;
+    let as_judged = change_as_caller(&worker, claim.id, &make_ready).await;
     let propose = |case: &mut Case| {
         case.override_proposal = Some(OverrideProposal {
             outcome: DecisionOutcome::Refused,
@@ -167,20 +171,20 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
         });
         Ok(AuditEvent::new("OVERRIDE_PROPOSED"))
     };
-    let proposed = change_case(&propose).await;
+    let proposed = change_as_caller(&worker, claim.id, &propose).await;
     let change = ChangeAfterDecision::export_ban(Ground::OtherCertificate);
     let read_case = async || {
         let found = worker.case_store.find_case(&claim.tenant, claim.id).await;
         found.unwrap().unwrap()
     };
 
-    let late = worker.reopen_judged_case(&claim, &as_judged, &change).await;
+    let late = worker.reopen_case(&claim, &as_judged, &change).await;
 
-    assert!(matches!(late, Err(Error::LeaseLost { .. })), "{late:?}");
+    assert!(matches!(late, Err(Error::WriteConflict { .. })), "{late:?}");
     assert!(read_case().await.pending_override().is_some());
 
     worker
-        .reopen_judged_case(&claim, &proposed, &change)
+        .reopen_case(&claim, &proposed, &change)
         .await
         .unwrap();
 
@@ -231,6 +235,27 @@ async fn late_review_does_not_undo_a_reinstatement() {
             "{reason}"
         );
     }
+}
+
+#[test]
+fn evidence_of_an_earlier_version_may_only_judge_a_valid_certificate() {
+    let case = |version, state, suspended_because: Option<&str>| Case {
+        version,
+        state,
+        suspended_because: suspended_because.map(str::to_owned),
+        ..sample_case()
+    };
+    let ready = |version| case(version, State::Ready, None);
+    let valid = |version| case(version, State::Certified, None);
+    let suspended = |version| case(version, State::Certified, Some("stolen"));
+
+    assert!(is_evidence_usable(&ready(1), &ready(1)));
+    assert!(is_evidence_usable(&suspended(1), &suspended(1)));
+    assert!(is_evidence_usable(&valid(1), &valid(2)));
+
+    assert!(!is_evidence_usable(&ready(1), &ready(2)));
+    assert!(!is_evidence_usable(&valid(1), &suspended(2)));
+    assert!(!is_evidence_usable(&suspended(1), &valid(2)));
 }
 
 #[test]

@@ -171,16 +171,16 @@ async fn worker_with_stale_epoch_cannot_change_the_case(db: Database) {
     assert!(taken.epoch > paused.epoch);
 
     let refused = queue
-        .change_claimed_case(&paused, &change_context(), &start_gathering_change)
+        .change_claimed_case(&paused, &case, &change_context(), &start_gathering_change)
         .await;
     assert!(
-        matches!(refused, Err(Error::LeaseLost { .. })),
+        matches!(refused, Err(Error::WriteConflict { .. })),
         "{refused:?}"
     );
 
     assert_eq!(read_case(&store, case.id).await.state, State::Submitted);
     queue
-        .change_claimed_case(&taken, &change_context(), &start_gathering_change)
+        .change_claimed_case(&taken, &case, &change_context(), &start_gathering_change)
         .await
         .unwrap();
 }

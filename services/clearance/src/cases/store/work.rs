@@ -11,6 +11,7 @@ use super::case_write::CaseWrite;
 use super::claim::CaseClaim;
 use super::write::{lock_cases_if_unchanged, write_case, write_cases};
 use super::{CaseChange, CaseStore, ChangeContext};
+use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::failpoints::transaction;
 
@@ -89,15 +90,21 @@ impl WorkQueue {
             .collect())
     }
 
-    /// Changes a claimed case. Fails if the epoch is stale (I7).
+    /// Changes a claimed case. Fails if the epoch is stale (I7), or if the case is no longer
+    /// `as_read`: the change could discard what another writer has entered.
     pub(crate) async fn change_claimed_case(
         &self,
         claim: &CaseClaim,
+        as_read: &Case,
         context: &ChangeContext,
         change: CaseChange<'_>,
     ) -> Result<(), Error> {
         transaction!("advance", self.db, Error, |tx| {
             let mut tracked = lock_case(tx, &claim.tenant, claim.id).await?;
+            if tracked.case.version != as_read.version {
+                return Err(Error::WriteConflict { id: claim.id });
+            }
+
             let event = change(&mut tracked.case)?;
             write_case(tx, self.format, context, &mut tracked, event, Some(claim)).await
         })

@@ -62,7 +62,7 @@ pub(crate) async fn write_cases(
     if update_case_rows(tx, format, writes).await? != writes.len() as u64
         || !update_work_queue(tx, writes).await?
     {
-        return Err(Error::LeaseLost { id });
+        return Err(Error::WriteConflict { id });
     }
 
     write_documents_steps_and_decisions(tx, format, writes).await?;

@@ -325,7 +325,7 @@ impl Certificates {
         let idempotency = self.callers.idempotent_request(caller, "Suspend", "", &id);
         let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
             if case.has_recorded(change) && !issued.state.is_usable() {
-                return Err(Error::LeaseLost { id: case.id });
+                return Err(Error::WriteConflict { id: case.id });
             }
             suspend_certificate(issued, case, change, context.at)
         };
@@ -336,7 +336,8 @@ impl Certificates {
             .await
         {
             // The worker or another call has changed the certificate meanwhile. The next step of the caller checks its new state.
-            Ok(_) | Err(Error::Certificate(_) | Error::Illegal(_) | Error::LeaseLost { .. }) => {
+            Ok(_)
+            | Err(Error::Certificate(_) | Error::Illegal(_) | Error::WriteConflict { .. }) => {
                 Ok(())
             }
             Err(error) => Err(error),
