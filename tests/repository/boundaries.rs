@@ -145,10 +145,15 @@ fn every_check_of_the_debug_build_is_turned_on() {
 #[test]
 fn shipped_program_is_fully_optimised() {
     let manifest = std::fs::read_to_string(workspace_root().join("Cargo.toml")).unwrap();
-    let forgotten = "[profile.release.package]\nwheels.opt-level = \"s\"\n";
+    let forgotten = r#"
+        [profile.release.package]
+        wheels.opt-level = "s"
+        [profile.release.package.doors]
+        opt-level = "s"
+    "#;
 
     assert_no_violations(manifests::check_dist_undoes_exceptions(&manifest));
-    assert_eq!(manifests::check_dist_undoes_exceptions(forgotten).len(), 1);
+    assert_eq!(manifests::check_dist_undoes_exceptions(forgotten).len(), 2);
 }
 
 #[test]

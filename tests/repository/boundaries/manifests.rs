@@ -45,19 +45,25 @@ pub(super) fn check_debug_checks_are_on(manifest: &str, sources: &[SourceFile]) 
 
 /// Finds the exceptions for single crates in the profile `release` that `dist` would inherit.
 pub(super) fn check_dist_undoes_exceptions(manifest: &str) -> Vec<Violation> {
-    let list_settings = |profile: &'static str| {
+    let list_settings = |table: &'static str| {
         lines_with_sections(manifest)
-            .filter(move |(section, _, line)| *section == profile && !line.starts_with('#'))
-            .filter_map(|(_, number, line)| Some((number, line.split_once(" = ")?)))
+            .filter(|(_, _, line)| !line.starts_with('#'))
+            .filter_map(move |(section, number, line)| {
+                // The crate is named in the key, or at the end of the section's name.
+                let package = section.strip_prefix(table)?;
+                let (key, value) = line.split_once(" = ")?;
+                let key = format!("{package}.{key}").trim_matches('.').to_owned();
+                Some((number, key, value))
+            })
     };
-    let undone: BTreeSet<&str> = list_settings("profile.dist.package")
-        .filter(|(_, (key, value))| *value == if key.ends_with("opt-level") { "3" } else { "1" })
-        .map(|(_, (key, _))| key)
+    let undone: BTreeSet<String> = list_settings("profile.dist.package")
+        .filter(|(_, key, value)| *value == if key.ends_with("opt-level") { "3" } else { "1" })
+        .map(|(_, key, _)| key)
         .collect();
 
     list_settings("profile.release.package")
-        .filter(|(_, (key, _))| !undone.contains(key))
-        .map(|(number, (key, _))| {
+        .filter(|(_, key, _)| !undone.contains(key))
+        .map(|(number, key, _)| {
             let reason = format!("`[profile.dist.package]` must undo `{key}`");
             violation(format!("Cargo.toml:{number}"), reason)
         })

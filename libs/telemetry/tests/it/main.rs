@@ -45,7 +45,7 @@ fn trace_sampled_by_the_caller_is_continued_even_if_our_logging_and_sampling_are
     let unsampled = tracing::info_span!("ours alone");
     unsampled.in_scope(|| tracing::info!("said to nobody"));
     drop(unsampled);
-    let joined = tracing::info_span!("joined");
+    let joined = tracing::info_span!("joined", otel.kind = "server");
     joined
         .set_parent(Context::new().with_remote_span_context(caller))
         .unwrap();
@@ -53,13 +53,14 @@ fn trace_sampled_by_the_caller_is_continued_even_if_our_logging_and_sampling_are
     global::get_text_map_propagator(|propagator| {
         propagator.inject_context(&joined.context(), &mut headers);
     });
+    joined.in_scope(|| drop(tracing::info_span!("step")));
     drop(joined);
 
     let finished = spans.0.lock().unwrap().clone();
     let names: Vec<_> = finished.iter().map(|span| span.name.as_ref()).collect();
-    assert_eq!(names, ["joined"]);
-    assert_eq!(finished[0].span_context.trace_id(), TraceId::from(7_u128));
-    assert_eq!(finished[0].parent_span_id, SpanId::from(9_u64));
+    assert_eq!(names, ["step", "joined"]);
+    assert_eq!(finished[1].span_context.trace_id(), TraceId::from(7_u128));
+    assert_eq!(finished[1].parent_span_id, SpanId::from(9_u64));
     let carried = headers.get("traceparent").expect("W3C propagation");
     assert!(
         carried.starts_with("00-00000000000000000000000000000007-"),
