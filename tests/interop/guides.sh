@@ -7,6 +7,7 @@
 # Needs curl and jq. Writes only into a temporary folder.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
+source tests/interop/stated_results.sh
 
 readonly ROOT=$PWD
 binary=$(realpath -e -- "${TONGGUAN_BIN:?names the tongguan binary}") || exit 2
@@ -40,11 +41,7 @@ run_calls() { # a page, and the patterns of the lines at which its calls begin a
     page=$1
     awk -v first="$2" -v last="${3:-}" 'last && $0 ~ last {is_calls = 0} $0 ~ first {is_calls = 1} /^```/ {is_code = /sh$/; next} is_calls && is_code' "$ROOT/$page" |
         sed "s/127\.0\.0\.1:7070/$address/" >calls.sh
-    sed -n 's/.*  # //p' calls.sh >expected
-    [[ -s expected ]] || fail 'no call states its result'
-
-    "${clean[@]}" timeout 120 bash -u calls.sh >printed 2>&1
-    diff -u expected printed || fail 'the calls print something else'
+    check_stated_results
     echo "ok      $page: $(wc -l <expected) results"
 }
 

@@ -8,6 +8,7 @@
 # Needs curl, jq and grpcurl. Writes only into a temporary folder.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
+source tests/interop/stated_results.sh
 
 readonly ROOT=$PWD
 readonly SERVICES=(registry inspection maintenance destinations clearance)
@@ -51,10 +52,7 @@ follow_readme() {
     start "$(block 'Run it')"
 
     block 'Call it' >calls.sh
-    sed -n 's/.*  # //p' calls.sh >expected
-    [[ -s expected ]] || fail 'no call of the README states its result'
-    "${clean[@]}" timeout 60 bash -u calls.sh >printed 2>&1
-    diff -u expected printed || fail 'the calls of the README print something else'
+    check_stated_results
 
     # Other stages run these tests.
     package=$(sed -n '0,/^name = /s/^name = "\(.*\)"/\1/p' "$ROOT/services/$folder/Cargo.toml")
@@ -98,7 +96,8 @@ stop_all
 folder=registry
 { read -r serve && read -r call; } < <(block 'For a team' README.md) || fail 'the main README lacks its two lines'
 start "$serve"
-[[ $("${clean[@]}" timeout 60 bash -c "$call") == "${call##*  # }" ]] || fail "the main README's call prints something else"
+echo "$call" >calls.sh
+check_stated_results
 stop_all
 echo 'ok      README.md: the registry runs alone'
 
