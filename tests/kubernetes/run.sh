@@ -4,7 +4,7 @@
 #   tests/kubernetes/run.sh                                       starts the cluster, runs all steps, and removes the cluster
 #   tests/kubernetes/cluster.sh run tests/kubernetes/run.sh STEP…  runs steps in a cluster that is up
 #
-# TONGGUAN_BIN is the program. TONGGUAN_TEST_OLD is the program of release 732d9e0; without it, the upgrade from that release is left out.
+# TONGGUAN_BIN is the program. TONGGUAN_TEST_OLD is the program of an earlier release; without it, the upgrade from one is left out.
 # Exits with 77 if the machine cannot run the cluster.
 set -euo pipefail
 self=$(realpath "${BASH_SOURCE[0]}")
@@ -317,10 +317,10 @@ step_upgrade() {
     manual Upgrade 1
     within 120 no_pod_is_stopping
     if [[ -n ${TONGGUAN_TEST_OLD:-} ]]; then
-        finish_load 'upgraded from 732d9e0'
+        finish_load "upgraded from $("$TONGGUAN_TEST_OLD" --version | head -n 1)"
     else
         finish_load 'upgraded to another tag of the same program'
-        note 'LEFT OUT: the migration from release 732d9e0, and its pods beside the new ones; TONGGUAN_TEST_OLD names no program'
+        note 'LEFT OUT: the migration from an earlier release, and its pods beside the new ones; TONGGUAN_TEST_OLD names no program'
     fi
 
     manual Upgrade 2
