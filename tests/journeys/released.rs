@@ -14,6 +14,7 @@ use tongguan::start::StartedSuite;
 use tongguan::{Installation as _, Role, Settings, demo_env};
 use tongguan_access::{Access, Grant};
 use tongguan_certificate::Digest;
+use tongguan_maintenance::SourceConfig;
 use tongguan_runtime::Shutdown;
 use tongguan_storage::sqlx::{AssertSqlSafe, raw_sql};
 use tongguan_storage::{Config, StorageFormat, connect, execute, invariants, migrate};
@@ -104,6 +105,9 @@ struct RecordedCalls {
     /// Calls with the stored passwords, API keys and buyer links.
     #[serde(default)]
     access: Vec<Call>,
+    /// Lookups at a provider: with its budget spent, of an open order, and of a paid report.
+    #[serde(default)]
+    orders: Vec<Call>,
 }
 
 #[derive(Deserialize)]
@@ -161,7 +165,9 @@ impl UpgradedSuite {
             clock,
             ids: Ids::random(),
         };
-        let records = Some(demo_env::simulator_config(&[]));
+        // The simulator would replace the configured sources.
+        let has_no_sources = settings.maintenance.service.sources.is_empty();
+        let records = has_no_sources.then(|| demo_env::simulator_config(&[]));
         let started = Box::pin(StartedSuite::start(settings, &Role::ALL, world, records))
             .await
             .unwrap();
@@ -430,6 +436,32 @@ async fn assert_release_data_works(release: Release, settings: Settings, mut cal
             assert_eq!(invariants::check(&database).await.unwrap(), [], "{role}");
         }
     }
+
+    if !calls.orders.is_empty() {
+        assert_orders_are_kept(settings, &calls.orders).await;
+    }
+}
+
+/// Repeats the lookups with the provider of `tests/released/orders.py`, whose adapter is down.
+async fn assert_orders_are_kept(mut settings: Settings, lookups: &[Call]) {
+    let provider = SourceConfig {
+        profile: "provider".to_owned(),
+        base_url: "http://127.0.0.1:1".to_owned(),
+        name: "Acme Reports".to_owned(),
+        simulated: true,
+        commercial: Some(true),
+        daily_orders: Some(2),
+        retries: 0,
+        ..SourceConfig::default()
+    };
+    let sources = &mut settings.maintenance.service.sources;
+    sources.insert("acme".to_owned(), provider);
+    let upgraded = UpgradedSuite::start(settings).await;
+
+    let differences = upgraded.replay_calls(lookups).await;
+
+    assert!(differences.is_empty(), "{}", differences.join("\n"));
+    upgraded.stop().await;
 }
 
 async fn assert_sqlite_data_works(release: Release) {

@@ -3,10 +3,11 @@
     python3 tests/released/record.py PROGRAM DOSSIERS ARCHIVE [POSTGRES_URL]
 
 DOSSIERS is the folder with the sample dossiers of that release. POSTGRES_URL names an empty database.
-Needs a C compiler, and with PostgreSQL `psql` and `pg_dump`. All keys and passwords are constants and protect nothing.
+Needs a C compiler, our Python client, and with PostgreSQL `psql` and `pg_dump`.
+All keys and passwords are constants and protect nothing.
 
-The archive's `calls.json` has four lists of calls: `writes`, `reads`, `routes` and `access`. The last one uses
-passwords, API keys and buyer links. Its calls send their `bearer` in place of a token, or none if it is empty.
+The archive's `calls.json` has five lists of calls: `writes`, `reads`, `routes`, `orders` and `access`. The last one
+uses passwords, API keys and buyer links. Its calls send their `bearer` in place of a token, or none if it is empty.
 """
 
 import json
@@ -15,13 +16,14 @@ import subprocess
 import sys
 import tarfile
 import tempfile
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from accounts import record_accounts, record_api_keys, set_up_company
 from cases import clear, load_dossier, sell, settle_finding
 from changed_sales import ChangedSales
 from gateway import call_every_route, upload_catalogue, use_gateway
+from orders import record_orders
 from release import Release
 
 SERVICES = ["registry", "maintenance", "destinations", "inspection", "clearance", "gateway"]
@@ -57,6 +59,8 @@ def record_calls(release: Release, dossiers: Path) -> None:
     with release.serve(EVENING_BEFORE):
         set_up_company(release)
         expiring_case_id = sales.license_until_midnight()
+
+    record_orders(release, SAMPLES_DAY - timedelta(hours=1))
 
     with release.serve(SAMPLES_DAY):
         # These reads come first, because the replay certifies the first ready case and the first draft that it finds.

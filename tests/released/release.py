@@ -45,20 +45,21 @@ class Release:
             "TONGGUAN_TELEMETRY__LOG": "warn",
             "TONGGUAN_GATEWAY__SERVICE__WEBHOOK_PRIVATE_ADDRESSES": "true",
         }
-        self.calls: dict[str, list[Json]] = {"writes": [], "reads": [], "routes": [], "access": []}
+        self.calls: dict[str, list[Json]] = {"writes": [], "reads": [], "routes": [], "access": [], "orders": []}
         self.tokens: dict[str, str] = {}
         self.address = ""
 
     @contextmanager
-    def serve(self, start: datetime) -> Iterator[None]:
-        """Runs the server with a clock that begins at `start`."""
+    def serve(self, start: datetime, settings: dict[str, str] | None = None) -> Iterator[None]:
+        """Runs the server with a clock that begins at `start`, and with these settings besides its own."""
         behind = int(time.time() - start.timestamp())
         compiler = ["cc", "-shared", "-fPIC", f"-DBEHIND={behind}", "-o", self.environment["LD_PRELOAD"], "-xc", "-"]
         subprocess.run(compiler, input=CLOCK, text=True, check=True)
         self.tokens.clear()
 
+        environment = self.environment | (settings or {})
         process = subprocess.Popen(
-            [self.program, "serve"], cwd=self.folder, env=self.environment, stdout=subprocess.PIPE, text=True
+            [self.program, "serve"], cwd=self.folder, env=environment, stdout=subprocess.PIPE, text=True
         )
         try:
             assert process.stdout is not None
