@@ -70,7 +70,8 @@ programs)
     unpack_debian
     unpack_pgbouncer
 
-    export POSTGRES_BIN=$PROGRAMS/conda/bin PATH=$PATH:$PROGRAMS/debian/usr/sbin:$PROGRAMS/conda/bin
+    # The machine may have an older PgBouncer: the stage `cluster` installs one.
+    export POSTGRES_BIN=$PROGRAMS/conda/bin PATH=$PROGRAMS/debian/usr/sbin:$PATH:$PROGRAMS/conda/bin
     pytest -q -p no:cacheprovider --ignore test_openapi.py "${@:2}"
     ;;
 *)
