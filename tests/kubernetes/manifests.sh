@@ -64,12 +64,13 @@ awk '/^```$/ { is_inside = 0 } is_inside { print } /^```yaml$/ { is_inside = 1 }
 render_profile trial -f "$CHART/trial.yaml" --set backup.enabled=true,backup.restore=true
 render_profile production -f "$CHART/production.yaml" -f "$folder/manual.values" \
     --set monitoring.prometheusOperator=true,monitoring.dashboards=true,backup.enabled=true
-render_profile recovery -f "$CHART/production.yaml" --set backup.restore=true,database.cloudNativePG.recoverFrom=nightly
+render_profile recovery -f "$CHART/production.yaml" --set backup.restore=true,backup.external=true,database.cloudNativePG.recoverFrom=nightly
 render_profile rules-alone --set "$ONLY_RULES,roles.gateway.enabled=false,tls.mode=existing"
 
 check_backup_image_fits
 expect_that 'a minor version would undo patches of PostgreSQL' "$(grep -cE 'imageName: ".*:[0-9]+\.' "$folder/chart-production.yaml")" -eq 0
 expect_that 'a recovery leaves deployments' "$(grep -c '^kind: Deployment' "$folder/chart-recovery.yaml")" -eq 0
+expect_that 'no pod records the return to a snapshot' "$(grep -c 'name: tongguan-restore' "$folder/chart-recovery.yaml")" -eq 1
 expect_that 'no job binds the volume of backups' "$(grep -c 'name: tongguan-bind-backups' "$folder/chart-production.yaml")" -eq 1
 expect_that 'production lacks a rule for signing in' "$(grep -c '__SIGN_IN__' "$folder/chart-production.yaml")" -eq 3
 expect_that 'no policy admits the load balancer' "$(grep -c 'gateway-name: tongguan' "$folder/chart-production.yaml")" -eq 1

@@ -358,9 +358,14 @@ step_snapshot() {
     stop_jobs
 
     [[ $(kube get cluster tongguan -o jsonpath='{.spec.bootstrap.recovery.backup.name}') == nightly ]]
+    manual 'Start from a snapshot' 2
     within 120 has_two_replicas_of_each_role
     within 60 answers_everywhere
+    { kube exec deploy/tongguan-clearance -- tongguan doctor clearance || true; } | grep 'went back in time'
+
+    manual 'Start from a snapshot' 3
     certify sandbox-snapshot
+    kube exec deploy/tongguan-clearance -- tongguan log fsck
     curl -fsS "$(gateway_url)/v1/signInPolicy" | grep '"strictPasswords":true,"idleMinutes":60,"strictHttps":true'
 }
 

@@ -161,5 +161,7 @@ backup:
   # Empty means Asia/Shanghai for the default schedule, and the zone of Kubernetes' controller for any other.
   timeZone: ""
   volume: {size: 100Gi, storageClass: "", accessMode: ReadWriteOnce}
-  # True stops all services. If `enabled` is true as well, it starts the pod tongguan-restore.
+  # True if you restore the databases with other tools, such as a snapshot.
+  external: false
+  # True stops all services. If `enabled` or `external` is true as well, it starts the pod tongguan-restore.
   restore: false

@@ -121,6 +121,11 @@ tongguan-ca
 {{- end -}}
 {{- end -}}
 
+{{/* Not empty if the pod tongguan-restore runs. */}}
+{{- define "tongguan.hasRestorePod" -}}
+{{- if and .Values.backup.restore (or .Values.backup.enabled .Values.backup.external) }}true{{ end -}}
+{{- end -}}
+
 {{/* Not empty if evidence is stored on a volume. */}}
 {{- define "tongguan.hasEvidenceVolume" -}}
 {{- if and .Values.roles.inspection.enabled (not .Values.evidence.bucket.name) }}true{{ end -}}

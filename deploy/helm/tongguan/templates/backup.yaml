@@ -16,7 +16,9 @@ env:
 {{ include "tongguan.containerSecurity" . }}
 volumeMounts:
   - {name: work, mountPath: /work}
+  {{- if .Values.backup.enabled }}
   - {name: backups, mountPath: /backups}
+  {{- end }}
   {{- if include "tongguan.hasEvidenceVolume" . }}
   - {name: evidence, mountPath: /data}
   {{- end }}
@@ -26,8 +28,10 @@ volumeMounts:
 {{- define "tongguan.backupVolumes" -}}
 - name: work
   emptyDir: {medium: Memory}
+{{- if .Values.backup.enabled }}
 - name: backups
   persistentVolumeClaim: {claimName: tongguan-backups}
+{{- end }}
 {{- if include "tongguan.hasEvidenceVolume" . }}
 - name: evidence
   persistentVolumeClaim: {claimName: tongguan-evidence-inspection}
@@ -113,7 +117,8 @@ spec:
                   - secret: {name: tongguan-registry-vault, items: [{key: key, path: registry-vault.key}]}
                   - secret: {name: tongguan-maintenance-raw, items: [{key: key, path: maintenance-raw.key}]}
                   - secret: {name: tongguan-gateway-webhooks, items: [{key: key, path: gateway-webhooks.key}]}
-{{- if .Values.backup.restore }}
+{{- end }}
+{{- if include "tongguan.hasRestorePod" . }}
 ---
 apiVersion: v1
 kind: Pod
@@ -129,7 +134,7 @@ spec:
       {{- include "tongguan.backupContainer" . | trim | nindent 6 }}
   volumes:
     {{- include "tongguan.backupVolumes" . | trim | nindent 4 }}
-{{- else }}
+{{- else if .Values.backup.enabled }}
 {{- /* Most storage classes bind a volume for its first pod, and `helm --wait` waits for that. A job cannot change, so its name does. */}}
 {{- $pod := include "tongguan.volumeBinder" . }}
 ---
@@ -140,5 +145,4 @@ metadata:
 spec:
   template:
     {{- $pod | nindent 4 }}
-{{- end }}
 {{- end }}
