@@ -1,7 +1,7 @@
 //! Leases with fencing: at most one worker holds a lease of a given name.
 //! A worker that was paused past the end of its lease finds that its epoch is stale.
 
-use time::{Duration, OffsetDateTime};
+use time::{Date, Duration, OffsetDateTime};
 use tongguan_vocabulary::latest_credible_end;
 
 use crate::{Database, Instant, Result, Tx, WriteLock as _, execute, on};
@@ -13,6 +13,51 @@ pub struct Lease {
     pub name: String,
     /// Grows with every claim; every guarded write checks it.
     pub epoch: i64,
+}
+
+/// The times by which a worker claims rows of its queue in one round.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LeaseTerms {
+    /// A stored lease that ends before this time has expired.
+    pub now: OffsetDateTime,
+    /// The end of the new leases.
+    pub until: OffsetDateTime,
+    /// A stored lease that ends after this time is free, because its clock was ahead.
+    pub latest_respected_end: OffsetDateTime,
+}
+
+impl LeaseTerms {
+    /// Terms that take over every lease that ends later than a new one would.
+    pub fn new(now: OffsetDateTime, duration: Duration) -> Self {
+        Self {
+            now,
+            until: now + duration,
+            latest_respected_end: latest_credible_end(now, duration),
+        }
+    }
+}
+
+/// Lets a worker take over leases from the future only once in each lease period.
+///
+/// Their holder may be alive, and then sees the new lease as expired. If both took the rows back
+/// in every round, neither would ever commit.
+#[derive(Debug, Default)]
+pub struct TakeoverLimit {
+    last_takeover: Option<OffsetDateTime>,
+}
+
+impl TakeoverLimit {
+    /// The terms of the next round. After a start, or a clock that went back, it takes over at once.
+    pub fn next_terms(&mut self, now: OffsetDateTime, duration: Duration) -> LeaseTerms {
+        let mut terms = LeaseTerms::new(now, duration);
+        match self.last_takeover {
+            Some(last) if (last..last + duration).contains(&now) => {
+                terms.latest_respected_end = Date::MAX.midnight().assume_utc();
+            }
+            _ => self.last_takeover = Some(now),
+        }
+        terms
+    }
 }
 
 /// Takes or renews the lease `name` for `owner` until `now + duration`. Returns `None` if another owner still holds it. Each

@@ -26,6 +26,7 @@ use time::{Duration, OffsetDateTime};
 use tokio::sync::Notify;
 use tongguan_rpc::link_span;
 use tongguan_rpc::{PeerError, Tasks};
+use tongguan_storage::lease::{LeaseTerms, TakeoverLimit};
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use tracing::{Instrument as _, info_span};
 
@@ -88,11 +89,13 @@ pub(crate) async fn run_worker(worker: Worker) {
     let stopping = worker.tasks.stopping();
     let interval = StdDuration::from_millis(worker.config.worker_interval_ms.max(1));
     let mut resets = reset::ClockTracker::default();
+    let mut takeovers = TakeoverLimit::default();
 
     while !stopping.is_cancelled() {
         worker.retry_waiting_cases(&mut resets).await;
+        let terms = takeovers.next_terms(worker.clock.now(), worker.lease_duration());
         let processed = worker
-            .process_due_cases(&owner)
+            .process_due_cases(&owner, terms)
             .await
             .unwrap_or_else(|error| {
                 tracing::warn!(%error, "the worker could not look for due cases");
@@ -137,18 +140,20 @@ pub(crate) struct Worker {
 }
 
 impl Worker {
+    fn lease_duration(&self) -> Duration {
+        Duration::seconds(self.config.lease_seconds.max(1))
+    }
+
     /// Claims and processes due cases, and returns how many were processed. A failed case keeps its lease, which delays its
     /// retry.
-    pub(crate) async fn process_due_cases(&self, owner: &str) -> Result<usize, Error> {
-        let now = self.clock.now();
-        let lease = Duration::seconds(self.config.lease_seconds.max(1));
-        let claims = self.queue.claim_due_cases(owner, now, lease).await?;
+    async fn process_due_cases(&self, owner: &str, terms: LeaseTerms) -> Result<usize, Error> {
+        let claims = self.queue.claim_due_cases(owner, terms).await?;
         let mut processed = self.process_claims(claims).await;
 
         // Sandbox clocks can be ahead. Cases there are due by the sandbox's own time.
         for (tenant, shift) in self.peers.identity().shifts() {
             let due = ClaimFilter::DueInSandbox(&tenant, shift);
-            let claims = self.queue.claim_cases(owner, now, lease, due);
+            let claims = self.queue.claim_cases(owner, terms, due);
             processed += self.process_claims(claims.await?).await;
         }
         Ok(processed)

@@ -12,6 +12,7 @@ use std::sync::Arc;
 use sqlx::types::Json;
 use time::OffsetDateTime;
 use tongguan_rpc::Tasks;
+use tongguan_storage::lease::LeaseTerms;
 use tongguan_storage::{
     self as storage, Database, Dictionary, IdempotentRequest, Instant, Reader, RecordColumns,
     StorageFormat, Writer, execute, on, packed, transaction,
@@ -290,15 +291,14 @@ impl Store {
         })
     }
 
-    /// Reserves at most `limit` lookups that are due for the worker `owner`, until the time `until`. Each claim raises the
+    /// Reserves at most `limit` lookups that are due for the worker `owner`. Each claim raises the
     /// lookup's `epoch`, so that a worker with an older claim can no longer write.
     ///
-    /// A retry or a lease that lies further ahead than it can was stored under a wrong clock, and delays nothing.
+    /// A retry that lies further ahead than it can was stored under a wrong clock, and delays nothing.
     pub(crate) async fn claim_due_lookups(
         &self,
         owner: &str,
-        now: OffsetDateTime,
-        until: OffsetDateTime,
+        terms: LeaseTerms,
         limit: u32,
     ) -> Result<Vec<ClaimedLookup>, storage::Error> {
         const DUE: &str = select_lookups!(
@@ -315,10 +315,10 @@ impl Store {
             where tenant_id = $1 and id = $2 and epoch = $3";
 
         let rows: Vec<LookupRow> = on!(&self.db, |pool| sqlx::query_as(DUE)
-            .bind(Instant(now))
+            .bind(Instant(terms.now))
             .bind(i64::from(limit))
-            .bind(Instant(latest_credible_end(now, MAX_RETRY_WAIT)))
-            .bind(Instant(latest_credible_end(now, until - now)))
+            .bind(Instant(latest_credible_end(terms.now, MAX_RETRY_WAIT)))
+            .bind(Instant(terms.latest_respected_end))
             .fetch_all(pool)
             .await)?;
 
@@ -330,7 +330,7 @@ impl Store {
                 .bind(candidate.lookup.id)
                 .bind(candidate.epoch)
                 .bind(owner)
-                .bind(Instant(until))
+                .bind(Instant(terms.until))
                 .execute(pool))?;
             // No row changes if another worker claimed the lookup first.
             if updated == 1 {

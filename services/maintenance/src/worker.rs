@@ -5,6 +5,7 @@ use std::sync::Arc;
 use futures::StreamExt;
 use tongguan_access::Access;
 use tongguan_rpc::Tasks;
+use tongguan_storage::lease::TakeoverLimit;
 
 use crate::service::Service;
 use crate::store::ExpiredRowCounts;
@@ -19,9 +20,15 @@ pub(crate) fn spawn_lookup_worker(
     let stopping = tasks.stopping();
     tasks.spawn("maintenance lookups", async move {
         let mut last_erasure = None;
+        let mut takeovers = TakeoverLimit::default();
 
         while stopping
-            .run_until_cancelled(attempt_due_lookups(&service, &owner, &access))
+            .run_until_cancelled(attempt_due_lookups(
+                &service,
+                &owner,
+                &mut takeovers,
+                &access,
+            ))
             .await
             .is_some()
         {
@@ -58,8 +65,13 @@ fn log_erasure(erased: ExpiredRowCounts) {
 }
 
 /// Claims the lookups that are due, and runs one attempt of each concurrently.
-async fn attempt_due_lookups(service: &Service, owner: &str, access: &Access) {
-    let claimed = match service.claim_due_lookups(owner).await {
+async fn attempt_due_lookups(
+    service: &Service,
+    owner: &str,
+    takeovers: &mut TakeoverLimit,
+    access: &Access,
+) {
+    let claimed = match service.claim_due_lookups(owner, takeovers).await {
         Ok(claimed) => claimed,
         Err(error) => return tracing::warn!(%error, "due lookups could not be claimed"),
     };

@@ -1,6 +1,6 @@
 //! Retries waiting cases after a clock was set back, that of the machine or of a sandbox. Their timers still use the old time.
 
-use time::{Duration, OffsetDateTime};
+use time::OffsetDateTime;
 use tongguan_vocabulary::{ClockOffset, Tenant, is_from_future};
 
 use super::Worker;
@@ -39,8 +39,7 @@ impl Worker {
     /// Makes waiting cases due at once if their clock was set back, because their retries may lie far in the future.
     pub(super) async fn retry_waiting_cases(&self, resets: &mut ClockTracker) {
         let now = self.clock.now();
-        let lease = Duration::seconds(self.config.lease_seconds.max(1));
-        resets.detect_clock_resets(self.peers.identity().shifts(), now + lease);
+        resets.detect_clock_resets(self.peers.identity().shifts(), now + self.lease_duration());
 
         if resets
             .last_check

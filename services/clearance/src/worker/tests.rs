@@ -5,6 +5,7 @@ use std::sync::Arc;
 use time::Duration;
 use tongguan_access::{Access, generate_key};
 use tongguan_rpc::{Body, Channel, Tasks};
+use tongguan_storage::lease::LeaseTerms;
 use tongguan_storage::{IdempotentRequest, execute};
 use tongguan_testkit::noon;
 use tongguan_vocabulary::ClockAndIds;
@@ -62,12 +63,8 @@ fn no_idempotency_key(worker: &Worker) -> IdempotentRequest {
 }
 
 async fn claim_due_cases(worker: &Worker) -> Vec<CaseClaim> {
-    let lease = Duration::seconds(30);
-    worker
-        .queue
-        .claim_due_cases("worker", noon(), lease)
-        .await
-        .unwrap()
+    let terms = LeaseTerms::new(noon(), worker.lease_duration());
+    worker.queue.claim_due_cases("worker", terms).await.unwrap()
 }
 
 /// Stores a case that is due, and claims it.

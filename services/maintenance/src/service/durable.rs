@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use time::OffsetDateTime;
+use tongguan_storage::lease::TakeoverLimit;
 
 use super::{MAX_WAIT, Service};
 use crate::domain::history::{AnswerWithFreshness, SourceResponse};
@@ -18,14 +19,15 @@ impl Service {
     }
 
     /// Claims as many due lookups as the worker runs at once, for two minutes.
-    pub(crate) async fn claim_due_lookups(&self, owner: &str) -> Result<Vec<ClaimedLookup>, Error> {
+    pub(crate) async fn claim_due_lookups(
+        &self,
+        owner: &str,
+        takeovers: &mut TakeoverLimit,
+    ) -> Result<Vec<ClaimedLookup>, Error> {
         let now = self.clock_and_ids.clock.now();
-        let lease_until = now + time::Duration::minutes(2);
+        let terms = takeovers.next_terms(now, time::Duration::minutes(2));
         let limit = self.worker_parallelism() as u32;
-        Ok(self
-            .store
-            .claim_due_lookups(owner, now, lease_until, limit)
-            .await?)
+        Ok(self.store.claim_due_lookups(owner, terms, limit).await?)
     }
 
     /// Runs one attempt of a claimed lookup; false if the worker lost the claim meanwhile. If the consent has ended, the lookup

@@ -174,7 +174,7 @@ async fn answer_and_lease_from_a_clock_that_was_ahead_hide_nothing(db: Database)
     let (next_year, lease) = (noon() + time::Duration::days(365), time::Duration::MINUTE);
     start_lookup(&store, "a", 1).await;
     store
-        .claim_due_lookups("one", next_year, next_year + lease, 1)
+        .claim_due_lookups("one", LeaseTerms::new(next_year, lease), 1)
         .await
         .unwrap();
     for (id, at) in [(1, next_year), (2, noon())] {
@@ -186,7 +186,7 @@ async fn answer_and_lease_from_a_clock_that_was_ahead_hide_nothing(db: Database)
         .await
         .unwrap();
     let claimed = store
-        .claim_due_lookups("two", noon(), noon() + lease, 1)
+        .claim_due_lookups("two", LeaseTerms::new(noon(), lease), 1)
         .await
         .unwrap();
 
@@ -231,12 +231,12 @@ async fn only_one_worker_claims_a_lookup(db: Database) {
     let store = open_store(db).await;
     start_lookup(&store, "a", 1).await;
     let now = noon();
-    let until = noon() + time::Duration::minutes(2);
+    let terms = LeaseTerms::new(now, time::Duration::minutes(2));
 
     assert_eq!(store.count_due_lookups(now).await.unwrap(), 1);
     assert_eq!(
         store
-            .claim_due_lookups("one", now, until, 10)
+            .claim_due_lookups("one", terms, 10)
             .await
             .unwrap()
             .len(),
@@ -245,7 +245,7 @@ async fn only_one_worker_claims_a_lookup(db: Database) {
     assert_eq!(store.count_due_lookups(now).await.unwrap(), 0);
     assert_eq!(
         store
-            .claim_due_lookups("two", now, until, 10)
+            .claim_due_lookups("two", terms, 10)
             .await
             .unwrap()
             .len(),
@@ -253,10 +253,10 @@ async fn only_one_worker_claims_a_lookup(db: Database) {
         "the lease holds"
     );
 
-    let later = until + time::Duration::SECOND;
+    let later = LeaseTerms::new(terms.until + time::Duration::SECOND, time::Duration::MINUTE);
     assert_eq!(
         store
-            .claim_due_lookups("two", later, later, 10)
+            .claim_due_lookups("two", later, 10)
             .await
             .unwrap()
             .len(),
@@ -269,7 +269,7 @@ async fn worker_with_a_stale_lease_changes_nothing(db: Database) {
     let store = open_store(db).await;
     start_lookup(&store, "a", 1).await;
     let claimed = store
-        .claim_due_lookups("one", noon(), noon() + time::Duration::MINUTE, 1)
+        .claim_due_lookups("one", LeaseTerms::new(noon(), time::Duration::MINUTE), 1)
         .await
         .unwrap()
         .remove(0);

@@ -1,6 +1,7 @@
 //! Claims: a worker leases cases, and its writes fail once another worker has claimed them.
 
 use time::{Duration, OffsetDateTime};
+use tongguan_storage::lease::LeaseTerms;
 use tongguan_storage::{self as storage, Instant, On, Result, build_query, execute, on};
 use tongguan_vocabulary::{ClockOffset, Tenant, latest_credible_end};
 use uuid::Uuid;
@@ -70,15 +71,12 @@ impl WorkQueue {
     pub(crate) async fn claim_due_cases(
         &self,
         owner: &str,
-        now: OffsetDateTime,
-        lease: Duration,
+        terms: LeaseTerms,
     ) -> Result<Vec<CaseClaim>> {
-        let mut claims = self
-            .claim_cases(owner, now, lease, ClaimFilter::Due)
-            .await?;
+        let mut claims = self.claim_cases(owner, terms, ClaimFilter::Due).await?;
 
         match self
-            .claim_cases(owner, now, lease, ClaimFilter::ReevaluationPending)
+            .claim_cases(owner, terms, ClaimFilter::ReevaluationPending)
             .await
         {
             Ok(pending) => claims.extend(pending),
@@ -130,15 +128,15 @@ impl WorkQueue {
 
     /// Claims the cases that the filter selects. Skips damaged rows, and fails only if all are damaged.
     ///
-    /// Leases follow the machine's clock, also in a sandbox. One that ends later than a new one would is free, because it was taken
-    /// under a clock that was ahead.
+    /// Leases follow the machine's clock, also in a sandbox.
     pub(crate) async fn claim_cases(
         &self,
         owner: &str,
-        now: OffsetDateTime,
-        lease: Duration,
+        terms: LeaseTerms,
         filter: ClaimFilter<'_>,
     ) -> Result<Vec<CaseClaim>> {
+        let now = terms.now;
+
         // A subquery reads the state row by row. With a join, PostgreSQL may start with all cases.
         const REEVALUATION_PENDING: &str = " and w.asked > w.looked and (select c.state from cases c where c.tenant_id = w.tenant_id and c.id = w.case_id) \
                             in ('READY', 'LICENSED', 'CERTIFIED', 'RESERVED', 'EXITED')";
@@ -150,7 +148,7 @@ impl WorkQueue {
                     .push("select w.tenant_id, w.case_id from case_work w where (w.lease_until is null or w.lease_until < ")
                     .push_bind(Instant(now))
                     .push(" or w.lease_until > ")
-                    .push_bind(Instant(latest_credible_end(now, lease)))
+                    .push_bind(Instant(terms.latest_respected_end))
                     .push(")");
                 match filter {
                     ClaimFilter::Due => $query
@@ -199,7 +197,7 @@ impl WorkQueue {
                         push_free!(query, MAX_CLAIMS).push(row_locks);
                         query.push(") update case_work set epoch = epoch + 1, lease_owner = ");
                         query.push_bind(owner).push(", lease_until = ");
-                        query.push_bind(Instant(now + lease));
+                        query.push_bind(Instant(terms.until));
                         query.push(
                             " where (tenant_id, case_id) in (select tenant_id, case_id from free)",
                         );

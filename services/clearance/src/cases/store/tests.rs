@@ -6,6 +6,7 @@ mod unresponsive_database;
 
 use sqlx::types::Json;
 use time::{Duration, OffsetDateTime};
+use tongguan_storage::lease::{LeaseTerms, TakeoverLimit};
 use tongguan_storage::{Database, IdempotentRequest, execute, on, outbox};
 use tongguan_testkit::{noon, on_every_database};
 use tongguan_vocabulary::{StreamPosition, Tenant};
@@ -27,6 +28,7 @@ on_every_database! { crate::migrations();
     worker_with_stale_epoch_cannot_change_the_case,
     step_output_is_stored_under_its_own_step,
     leased_case_is_claimed_again_only_after_release,
+    worker_takes_over_a_lease_from_the_future_once_in_a_lease_period,
     a_damaged_row_does_not_stop_the_claims_of_other_cases,
     legacy_inline_documents_move_to_their_own_row_on_write,
     failed_change_is_rolled_back,
@@ -97,15 +99,16 @@ pub(crate) async fn read_case(store: &CaseStore, id: Uuid) -> Case {
     store.find_case(&tenant(), id).await.unwrap().unwrap()
 }
 
-/// Claims due cases for 30 seconds.
+const LEASE: Duration = Duration::seconds(30);
+
 pub(crate) async fn claim_due_cases(
     store: &CaseStore,
     owner: &str,
     now: OffsetDateTime,
 ) -> Vec<CaseClaim> {
     let queue = WorkQueue::new(store);
-    let lease = Duration::seconds(30);
-    queue.claim_due_cases(owner, now, lease).await.unwrap()
+    let terms = LeaseTerms::new(now, LEASE);
+    queue.claim_due_cases(owner, terms).await.unwrap()
 }
 
 async fn opened_case_is_read_back_only_by_its_tenant(db: Database) {
@@ -238,6 +241,25 @@ async fn leased_case_is_claimed_again_only_after_release(db: Database) {
     assert_eq!(claim_due_cases(&store, "two", noon()).await.len(), 1);
 }
 
+async fn worker_takes_over_a_lease_from_the_future_once_in_a_lease_period(db: Database) {
+    let store = CaseStore::new(db);
+    let queue = WorkQueue::new(&store);
+    submit_new_case(&store).await;
+    let mut takeovers = TakeoverLimit::default();
+
+    // Before each round, a replica whose clock is ahead holds the case. At last the clock goes back.
+    let mut claim_counts = Vec::new();
+    for seconds in [0, 0, 29, 30, 31, 5] {
+        let now = noon() + Duration::seconds(seconds);
+        claim_due_cases(&store, "ahead", now + Duration::HOUR).await;
+
+        let terms = takeovers.next_terms(now, LEASE);
+        claim_counts.push(queue.claim_due_cases("right", terms).await.unwrap().len());
+    }
+
+    assert_eq!(claim_counts, [1, 0, 0, 1, 0, 1]);
+}
+
 async fn a_damaged_row_does_not_stop_the_claims_of_other_cases(db: Database) {
     const DAMAGE: &str = "update case_work set tenant_id = 'Not a tenant'";
     let store = CaseStore::new(db.clone());
@@ -245,8 +267,8 @@ async fn a_damaged_row_does_not_stop_the_claims_of_other_cases(db: Database) {
     submit_new_case(&store).await;
 
     execute!(&db, |pool| sqlx::query(DAMAGE).execute(pool)).unwrap();
-    let lease = Duration::seconds(30);
-    assert!(queue.claim_due_cases("one", noon(), lease).await.is_err());
+    let terms = LeaseTerms::new(noon(), LEASE);
+    assert!(queue.claim_due_cases("one", terms).await.is_err());
 
     let other = sample_case(2, "LSVWY4180KN246095");
     let other = store
