@@ -141,11 +141,11 @@ impl Worker {
 
         let mut processed = 0;
         match self.issue_batch(batch).await {
-            Ok(outcomes) => {
+            Ok(mut results) => {
                 // A case whose certificate cannot be created keeps its lease, which delays the next try.
                 for claim in claims {
-                    if let Some(certified) = outcomes.get(&claim.id) {
-                        processed += self.finish_claim(&claim, Ok(*certified)).await;
+                    if let Some(result) = results.remove(&claim.id) {
+                        processed += self.finish_claim(&claim, result).await;
                     }
                 }
             }
@@ -248,7 +248,7 @@ impl Worker {
     async fn issue_batch(
         &self,
         batch: Vec<CertifiableCase>,
-    ) -> Result<BTreeMap<Uuid, bool>, Error> {
+    ) -> Result<BTreeMap<Uuid, Result<bool, Error>>, Error> {
         let Some(first) = batch.first() else {
             return Ok(BTreeMap::new());
         };
@@ -306,24 +306,20 @@ impl Worker {
             losses::record(database, "clearance", self.clock.now()).await?;
         }
         let outcome = outcome?;
-        for pending in pending_issues
-            .iter()
-            .filter(|pending| outcome.already_exported.contains(&pending.claim.id))
-        {
-            let change = ChangeAfterDecision::export_ban(Ground::OtherCertificate);
-            self.reopen_case(&pending.claim, &pending.tracked.case, &change)
-                .await?;
+
+        // The batch is committed, so an error from here on concerns only its own case.
+        let mut results = BTreeMap::new();
+        for PendingCertificate { claim, tracked, .. } in &pending_issues {
+            let result = if outcome.already_exported.contains(&claim.id) {
+                let change = ChangeAfterDecision::export_ban(Ground::OtherCertificate);
+                let reopened = self.reopen_case(claim, &tracked.case, &change).await;
+                reopened.map(|()| false)
+            } else {
+                Ok(outcome.certified.contains(&claim.id))
+            };
+            results.insert(claim.id, result);
         }
 
-        let is_certified_by_case = pending_issues
-            .iter()
-            .map(|pending| {
-                (
-                    pending.claim.id,
-                    outcome.certified.contains(&pending.claim.id),
-                )
-            })
-            .collect();
         pending_issues.retain(|pending| outcome.certified.contains(&pending.claim.id));
         let leaves = pending_issues
             .iter()
@@ -346,6 +342,6 @@ impl Worker {
         {
             metrics::record_clearing_time(*duration);
         }
-        Ok(is_certified_by_case)
+        Ok(results)
     }
 }

@@ -146,7 +146,8 @@ impl Worker {
 /// True if `case` may be judged by evidence that was read for its `earlier` version.
 ///
 /// Older evidence must not undo a newer step, such as a suspension or an officer's proposal. A
-/// valid certificate has no such step, and its exporter must not delay a suspension by edits.
+/// certificate that is valid in both versions is exempt, so that its exporter cannot delay a
+/// suspension by edits. If it was reinstated in between, old evidence can suspend it again.
 pub(super) fn is_evidence_usable(earlier: &Case, case: &Case) -> bool {
     let has_valid_certificate =
         |case: &Case| case.is_certified() && case.suspended_because.is_none();
