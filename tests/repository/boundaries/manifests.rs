@@ -43,29 +43,52 @@ pub(super) fn check_debug_checks_are_on(manifest: &str, sources: &[SourceFile]) 
         .collect()
 }
 
+/// A profile's setting for one crate.
+struct PackageSetting<'a> {
+    line_number: usize,
+    /// Such as `lopdf.opt-level`.
+    key: String,
+    value: &'a str,
+}
+
+impl PackageSetting<'_> {
+    fn is_fully_optimised(&self) -> bool {
+        let is_level = self.key.ends_with("opt-level");
+        self.value == if is_level { "3" } else { "1" }
+    }
+}
+
+fn list_package_settings<'a>(
+    manifest: &'a str,
+    table: &'a str,
+) -> impl Iterator<Item = PackageSetting<'a>> {
+    lines_with_sections(manifest)
+        .filter(|(_, _, line)| !line.starts_with('#'))
+        .filter_map(move |(section, line_number, line)| {
+            // The crate is named in the key, or at the end of the section's name.
+            let package = section.strip_prefix(table)?;
+            let (key, value) = line.split_once(" = ")?;
+            let key = format!("{package}.{key}").trim_matches('.').to_owned();
+            Some(PackageSetting {
+                line_number,
+                key,
+                value,
+            })
+        })
+}
+
 /// Finds the exceptions for single crates in the profile `release` that `dist` would inherit.
 pub(super) fn check_dist_undoes_exceptions(manifest: &str) -> Vec<Violation> {
-    let list_settings = |table: &'static str| {
-        lines_with_sections(manifest)
-            .filter(|(_, _, line)| !line.starts_with('#'))
-            .filter_map(move |(section, number, line)| {
-                // The crate is named in the key, or at the end of the section's name.
-                let package = section.strip_prefix(table)?;
-                let (key, value) = line.split_once(" = ")?;
-                let key = format!("{package}.{key}").trim_matches('.').to_owned();
-                Some((number, key, value))
-            })
-    };
-    let undone: BTreeSet<String> = list_settings("profile.dist.package")
-        .filter(|(_, key, value)| *value == if key.ends_with("opt-level") { "3" } else { "1" })
-        .map(|(_, key, _)| key)
+    let undone: BTreeSet<String> = list_package_settings(manifest, "profile.dist.package")
+        .filter(PackageSetting::is_fully_optimised)
+        .map(|setting| setting.key)
         .collect();
 
-    list_settings("profile.release.package")
-        .filter(|(_, key, _)| !undone.contains(key))
-        .map(|(number, key, _)| {
-            let reason = format!("`[profile.dist.package]` must undo `{key}`");
-            violation(format!("Cargo.toml:{number}"), reason)
+    list_package_settings(manifest, "profile.release.package")
+        .filter(|setting| !undone.contains(&setting.key))
+        .map(|setting| {
+            let reason = format!("`[profile.dist.package]` must undo `{}`", setting.key);
+            violation(format!("Cargo.toml:{}", setting.line_number), reason)
         })
         .collect()
 }
