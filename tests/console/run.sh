@@ -3,8 +3,8 @@
 #
 #   TONGGUAN_BIN=target/debug/tongguan tests/console/run.sh [FOLDER]
 #
-# Starts `tongguan demo --stay` on loopback and stops it at the end. Needs bash, Node 26 with npm, chromium, ffmpeg, tesseract, a Chinese
-# font, and npm packages, which are kept in $TONGGUAN_CACHE (default ~/.cache/tongguan).
+# Starts `tongguan demo --stay` on loopback and stops it at the end. Needs bash, Node 26 with npm, chromium, ffmpeg, tesseract, Poppler,
+# a Chinese font, and npm packages, which are kept in $TONGGUAN_CACHE (default ~/.cache/tongguan).
 # The exporter's journeys use chromium-headless-shell if that is installed.
 # With FOLDER it leaves a picture of each page there.
 # CONSOLE_CHECKS selects checks by a regular expression, which must match the first one too: CONSOLE_CHECKS='signs in once|charges'.
@@ -45,7 +45,11 @@ node verifier.mjs || exit 1
 
 export TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0
 export TONGGUAN_GATEWAY__SERVICE__READINESS_WAIT_MS=20000 # a busy machine is no outage
-(cd "$work" && exec "$binary" demo --stay --folder "$work/demo" >"$work/suite.log" 2>&1) &
+# The demo finds Poppler, which draws its scans. It must not find Tesseract, which would read them all during the checks.
+mkdir "$work/programs" && ln -s $(command -v pdfinfo pdftoppm pdftotext) "$work/programs" || exit 1
+vin_reader=$(command -v tesseract) || { echo 'tesseract is not on the PATH'; exit 1; }
+(cd "$work" && PATH=$work/programs TONGGUAN_INSPECTION__SERVICE__VIN_READER=$vin_reader \
+    exec "$binary" demo --stay --folder "$work/demo" >"$work/suite.log" 2>&1) &
 suite=$!
 for _ in $(seq 1500); do
     link=$(awk '$1 == "console" {print $2}' "$work/suite.log")
