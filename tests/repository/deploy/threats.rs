@@ -37,7 +37,11 @@ fn list_function_and_stage_names() -> BTreeSet<String> {
     }
 
     let run = read_file("tests/run");
-    for declaration in ["readonly QUICK=(", "readonly REST=("] {
+    for declaration in [
+        "readonly QUICK=(",
+        "readonly REST=(",
+        "readonly BEFORE_RELEASE=(",
+    ] {
         let stages = run
             .lines()
             .find_map(|line| line.strip_prefix(declaration))
