@@ -16,6 +16,8 @@ async fn demo_tells_its_story_and_stays_with_a_sale_at_each_stage() {
     let folder = fresh_folder();
     let mut child = tongguan_command(&folder)
         .args(["demo", "--stay", "--lang", "en", "--folder", "data"])
+        // Without Tesseract, the demo spends no time on reading its scans.
+        .env("PATH", "")
         .env("TONGGUAN_SERVER__LISTEN", "127.0.0.1:0")
         .env("TONGGUAN_ADMIN__LISTEN", "127.0.0.1:0")
         .stdout(Stdio::piped())

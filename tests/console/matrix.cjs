@@ -2,7 +2,7 @@
 "use strict";
 const { assert, check, origin } = require("./common.cjs");
 
-const CARS = 3_000;
+const CARS = 1_000;
 const list = [
   "Make,Model,First registered,Powertrain,Category,Date of manufacture",
   ...Array.from({ length: CARS }, (_, n) => `BYD,Song ${n},202${n % 6}-0${1 + (n % 9)},${n % 3 ? "ICE" : "BEV"},M1,202${n % 6}-01`),
@@ -23,7 +23,7 @@ module.exports = async (page) => {
     await page.setInputFiles("#list", { name: "many.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
     await page.click("form[action^='/console/lists'] button");
     if (!page.url().includes("/console/lists/")) await page.click("main a.button");
-    await page.locator("#sort").waitFor({ timeout: 300_000 }); // Only a finished list can be sorted.
+    await page.locator("#sort").waitFor({ timeout: 120_000 }); // Only a finished list can be sorted.
 
     const { rows, far } = await page.evaluate(scroll);
     assert.ok(far > 20_000 && rows < 400, `${far} pixels, ${rows} rows`);

@@ -280,7 +280,13 @@ const main = async () => {
   await everywhere(page, pages);
   await officers(page);
   await require("./camera.cjs")(launch);
+
+  // Only the inspector's checks need Tesseract. The demo searches its PATH at each use.
+  const tesseract = path.join(folder, "programs/tesseract");
+  fs.symlinkSync(process.env.TESSERACT, tesseract);
   await require("./yard.cjs")(browser);
+  fs.unlinkSync(tesseract);
+
   await require("./authority.cjs")(page);
   await require("./integrator.cjs")(page);
   await require("./apart.cjs")(page);

@@ -45,11 +45,10 @@ node verifier.mjs || exit 1
 
 export TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0
 export TONGGUAN_GATEWAY__SERVICE__READINESS_WAIT_MS=20000 # a busy machine is no outage
-# The demo finds Poppler, which draws its scans. It must not find Tesseract, which would read them all during the checks.
+# With Tesseract, the demo would read all its scans during the checks. So it finds only Poppler, until a check adds Tesseract.
+TESSERACT=$(command -v tesseract) || { echo 'tesseract is not on the PATH'; exit 1; }
 mkdir "$work/programs" && ln -s $(command -v pdfinfo pdftoppm pdftotext) "$work/programs" || exit 1
-vin_reader=$(command -v tesseract) || { echo 'tesseract is not on the PATH'; exit 1; }
-(cd "$work" && PATH=$work/programs TONGGUAN_INSPECTION__SERVICE__VIN_READER=$vin_reader \
-    exec "$binary" demo --stay --folder "$work/demo" >"$work/suite.log" 2>&1) &
+(cd "$work" && PATH=$work/programs exec "$binary" demo --stay --folder "$work/demo" >"$work/suite.log" 2>&1) &
 suite=$!
 for _ in $(seq 1500); do
     link=$(awk '$1 == "console" {print $2}' "$work/suite.log")
@@ -62,5 +61,5 @@ done
 CHROMIUM=$(command -v chromium || command -v chromium-browser || command -v google-chrome) || { echo 'chromium is not on the PATH'; exit 1; }
 # The shell has Chromium's engine without its windows, and needs much less processor time.
 CHROMIUM_SHELL=$(command -v chromium-headless-shell) || CHROMIUM_SHELL=$CHROMIUM
-export CHROMIUM CHROMIUM_SHELL TONGGUAN=$binary
+export CHROMIUM CHROMIUM_SHELL TESSERACT TONGGUAN=$binary
 node pages.cjs "$link" "$work" "$pictures"

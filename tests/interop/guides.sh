@@ -27,8 +27,8 @@ done
 
 cd "$work" && mkdir -p target/debug && ln -s target/debug bin && ln -s "$binary" bin/tongguan && ln -s "$ROOT/services" services || exit 2
 clean=(env -i PATH="$work/bin:$PATH" HOME="$work")
-"${clean[@]}" TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0 TONGGUAN_CLEARANCE__SERVICE__SCAN_PROGRAMS=off \
-    tongguan demo --stay >demo.log 2>&1 &
+# Without Tesseract on its PATH, the demo spends no time on reading its scans.
+"${clean[@]}" PATH="$work/bin" TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0 tongguan demo --stay >demo.log 2>&1 &
 demo=$!
 
 address=''
