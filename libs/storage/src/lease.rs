@@ -113,19 +113,18 @@ pub async fn release(database: &Database, lease: &Lease, now: OffsetDateTime) ->
     Ok(())
 }
 
-/// The names of the leases that other owners hold, and that last at most `duration`. Unlike a claim, this waits for no lock.
+/// The names of the leases that other owners hold, and that these terms respect. Unlike a claim, this waits for no lock.
 pub async fn list_held_by_others(
     database: &Database,
     owner: &str,
-    now: OffsetDateTime,
-    duration: Duration,
+    terms: LeaseTerms,
 ) -> Result<Vec<String>> {
     const SQL: &str = "select name from leases where until_at between $2 and $3 and owner <> $1";
 
     Ok(on!(database, |pool| sqlx::query_scalar(SQL)
         .bind(owner)
-        .bind(Instant(now))
-        .bind(Instant(latest_credible_end(now, duration)))
+        .bind(Instant(terms.now))
+        .bind(Instant(terms.latest_respected_end))
         .fetch_all(pool)
         .await)?)
 }

@@ -1,12 +1,14 @@
 //! Leases and the guard under a clock that jumps.
 
 use time::{Duration, OffsetDateTime};
+use tongguan_storage::Database;
 use tongguan_storage::clock_guard::{HOLD, find_jump, observe, trusted_time};
-use tongguan_storage::{Database, lease};
+use tongguan_storage::lease::{self, LeaseTerms, TakeoverLimit};
 use tongguan_testkit::{noon, on_every_database};
 
 on_every_database! { crate::fixtures::migrations();
     lease_from_a_clock_that_was_ahead_is_free,
+    lease_from_the_future_counts_as_held_between_two_takeovers,
     hold_lasts_eight_hours_of_running_time,
     hold_ends_when_the_clock_returns_and_not_at_another_wrong_date,
     holiday_of_ten_days_holds_nothing,
@@ -31,11 +33,34 @@ async fn lease_from_a_clock_that_was_ahead_is_free(db: Database) {
         .await
         .unwrap();
 
-    let held = lease::list_held_by_others(&db, "second", noon(), Duration::MINUTE).await;
+    let terms = LeaseTerms::new(noon(), Duration::MINUTE);
+    let held = lease::list_held_by_others(&db, "second", terms).await;
 
     assert_eq!(held.unwrap(), ["near"]);
     assert_eq!(claim("near", "second", noon()).await, None);
     assert_eq!(claim("far", "second", noon()).await.unwrap().epoch, 2);
+}
+
+async fn lease_from_the_future_counts_as_held_between_two_takeovers(db: Database) {
+    lease::claim(
+        &db,
+        "job",
+        "ahead",
+        noon() + Duration::HOUR,
+        Duration::MINUTE,
+    )
+    .await
+    .unwrap();
+    let mut takeovers = TakeoverLimit::default();
+
+    let mut held_counts = Vec::new();
+    for seconds in [0, 59, 60] {
+        let terms = takeovers.next_terms(noon() + Duration::seconds(seconds), Duration::MINUTE);
+        let held = lease::list_held_by_others(&db, "right", terms).await;
+        held_counts.push(held.unwrap().len());
+    }
+
+    assert_eq!(held_counts, [0, 1, 0]);
 }
 
 async fn hold_lasts_eight_hours_of_running_time(db: Database) {

@@ -17,7 +17,8 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
-use tongguan_storage::{IdempotentRequest, StorageFormat, lease::Lease};
+use tongguan_storage::lease::{Lease, TakeoverLimit};
+use tongguan_storage::{IdempotentRequest, StorageFormat};
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 use uuid::Uuid;
 
@@ -162,9 +163,10 @@ impl JobService {
     /// An idle worker looks for work each second, because the jobs of other replicas do not wake it.
     async fn run_worker(&self, owner: String, stopping: &CancellationToken) {
         let mut last_tenant = None;
+        let mut takeovers = TakeoverLimit::default();
         while !stopping.is_cancelled() {
             let made_progress = self
-                .run_round(&owner, &mut last_tenant)
+                .run_round(&owner, &mut last_tenant, &mut takeovers)
                 .await
                 .unwrap_or_else(|error| {
                     tracing::warn!(%error, "cannot process readiness jobs; retrying");
@@ -185,11 +187,12 @@ impl JobService {
         &self,
         owner: &str,
         last_tenant: &mut Option<Tenant>,
+        takeovers: &mut TakeoverLimit,
     ) -> Result<bool, Error> {
         let clock = &self.clock_and_ids.clock;
         let Some(claimed) = self
             .store
-            .claim_next_job(owner, last_tenant.as_ref(), clock.now())
+            .claim_next_job(owner, last_tenant.as_ref(), takeovers, clock.now())
             .await?
         else {
             return Ok(false);

@@ -7,7 +7,8 @@ use tongguan_access::Grant;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::export_readiness_client::ExportReadinessClient;
 use tongguan_rpc::Tasks;
-use tongguan_storage::{Database, lease};
+use tongguan_storage::Database;
+use tongguan_storage::lease::{self, LeaseTerms};
 
 use crate::fakes::{TestEnv, VIN, test_env_on};
 use crate::jobs::{read_rows, start_request, wait_until_done};
@@ -70,10 +71,10 @@ async fn start_frozen_gateway(
 /// Waits until this many jobs are leased, and returns their names.
 async fn wait_for_leased_jobs(env: &TestEnv, database: &Database, count: usize) -> Vec<String> {
     loop {
-        let leases =
-            lease::list_held_by_others(database, "", env.clock.now(), time::Duration::MINUTE)
-                .await
-                .unwrap();
+        let terms = LeaseTerms::new(env.clock.now(), time::Duration::MINUTE);
+        let leases = lease::list_held_by_others(database, "", terms)
+            .await
+            .unwrap();
         let jobs: Vec<String> = leases
             .iter()
             .filter_map(|name| name.strip_prefix("readiness-job/"))
@@ -153,7 +154,8 @@ async fn retention_deletes_only_ended_leases_of_jobs(database: Database) {
             .unwrap();
     }
     let list_leases = async || {
-        lease::list_held_by_others(&database, "", yesterday, time::Duration::days(2))
+        let terms = LeaseTerms::new(yesterday, time::Duration::days(2));
+        lease::list_held_by_others(&database, "", terms)
             .await
             .unwrap()
     };

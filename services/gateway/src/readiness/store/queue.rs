@@ -1,7 +1,7 @@
 //! Decides which job a worker takes next, and leases it for one round.
 
 use time::{Duration, OffsetDateTime};
-use tongguan_storage::lease::{self, Lease};
+use tongguan_storage::lease::{self, Lease, TakeoverLimit};
 use tongguan_storage::{Instant, execute, on, sqlx};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -50,6 +50,7 @@ impl JobStore {
         &self,
         owner: &str,
         last_tenant: Option<&Tenant>,
+        takeovers: &mut TakeoverLimit,
         now: OffsetDateTime,
     ) -> Result<Option<ClaimedJob>, Error> {
         let candidates = self.list_candidates(last_tenant, now).await?;
@@ -57,7 +58,8 @@ impl JobStore {
             return Ok(None);
         }
 
-        let taken = lease::list_held_by_others(&self.db, owner, now, LEASE_DURATION).await?;
+        let terms = takeovers.next_terms(now, LEASE_DURATION);
+        let taken = lease::list_held_by_others(&self.db, owner, terms).await?;
         for candidate in candidates {
             let name = candidate.lease_name();
             if taken.contains(&name) {
