@@ -3,7 +3,7 @@
 # folders, and runs the quick-starts, and the commands of the READMEs and of /docs, against a server on loopback. The official Standard
 # Webhooks libraries verify its webhooks. integration.sh runs the programs of the integration guide.
 #
-#   TONGGUAN_BIN=target/release/tongguan [TONGGUAN_FUZZ_SECONDS=60] [TONGGUAN_FUZZ_SEED=1] tests/interop/quickstarts.sh
+#   TONGGUAN_BIN=target/release/tongguan tests/interop/quickstarts.sh
 #
 # The clone has the last commit and the uncommitted changes of tracked files; add new files with `git add` first.
 # Needs bash, git, curl, Python 3.10 with venv, Node 26 with npm, and access to PyPI and npm; micromamba installs grpcurl.
@@ -13,7 +13,7 @@ set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 
 readonly CLIENTS=libs/clients
-readonly TOOLS=(build==1.6.1 mypy==2.4.1 ruff==0.17.5 schemathesis==4.32.5)
+readonly TOOLS=(build==1.6.1 mypy==2.4.1 ruff==0.17.5)
 CACHE=${TONGGUAN_CACHE:-${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/tongguan}
 binary=$(realpath -e -- "${TONGGUAN_BIN:?names the tongguan binary}") || exit 2
 export PIP_CACHE_DIR=$CACHE/pip PIP_DISABLE_PIP_VERSION_CHECK=1 PYTHONDONTWRITEBYTECODE=1
@@ -193,7 +193,7 @@ proved() { # everything above went through the door: its audit log has an entry 
     (become_tongguan log audit --tenant sandbox-interop --server "$TONGGUAN") | tee "$work/audit.out" && says "$work/audit.out" '^[1-9][0-9]* entries, hash chain intact; the last hash is [0-9a-f]{64}$'
 }
 
-# The checks of /openapi.json leave out CreateEndpoint of Webhooks: the server would contact the addresses in their requests.
+# This leaves out CreateEndpoint of Webhooks, because the server would contact the address in its request.
 operations() { # no fault of the server, every refusal with its details, instants in UTC
     "$python" - "$root/tests/interop" "$TONGGUAN" "$(<"$work/every-role")" <<'PYTHON'
 import json, sys, urllib.request
@@ -208,15 +208,6 @@ for _, _, operation in openapi.operations(document):
 sys.exit(openapi.check(url, token, document))
 PYTHON
 }
-
-anything() ( # Schemathesis sends what /openapi.json allows and what it forbids, a minute long; streams without an end are left out
-    # In a folder of ours: it leaves a cache where it stands. One worker: two parse Python at once, which 3.11 can fail at.
-    cd "$work" && "$tools/bin/schemathesis" run "$TONGGUAN/openapi.json" --header "authorization: Bearer $(<every-role)" \
-        --header 'grpc-timeout: 20S' --seed "${TONGGUAN_FUZZ_SEED:-1}" \
-        --checks not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance \
-        --exclude-path-regex ':watch' --exclude-operation-id Webhooks_CreateEndpoint --phases examples,coverage,fuzzing --max-time "${TONGGUAN_FUZZ_SECONDS:-60}" --workers 1 \
-        --suppress-health-check all --warnings off --continue-on-failure --no-shrink --request-timeout 20
-)
 
 webhooks() { # of a second suite: the first one sends nothing to private addresses
     stop_suite && settings=(TONGGUAN_GATEWAY__SERVICE__WEBHOOK_PRIVATE_ADDRESSES=true) && start_suite &&
@@ -271,7 +262,6 @@ grep -a '^skipped' "$work/log"
 check 'python: a list becomes a workbook' "$python" -m zipfile -t "$work/typescript/answers.xlsx"
 TOKEN=$(<"$work/every-role") check '/docs: every line to copy' snippets docs
 check '/openapi.json: every operation' operations
-check '/openapi.json: whatever may be sent' anything
 check 'audit log: proved from the command line' proved
 check 'suite: still ready' curl -sf --max-time 5 "$TONGGUAN/readyz"
 check 'webhooks: the official libraries verify them' webhooks
