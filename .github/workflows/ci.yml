@@ -51,7 +51,7 @@ jobs:
   before-release:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ${{ vars.CI_RUNNER || 'ubuntu-latest' }}
-    timeout-minutes: 180
+    timeout-minutes: 240
     container:
       image: rust:1.100-bookworm
       options: --privileged --init

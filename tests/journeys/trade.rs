@@ -19,24 +19,41 @@ const RIVAL: Party = (Role::Exporter, "91310000MA1FL0AB1X");
 const OTHER_INSPECTOR: Party = (Role::InspectionBody, "91310000MA1FL0AB1X");
 
 /// Runs each test with the settings of a company's own installation, on SQLite and on PostgreSQL.
+///
+/// CI has no time for all of them on PostgreSQL. A test that sends SQL that no other test sends
+/// there belongs under `postgres_in_each_run`. The stage `trade` runs the others on PostgreSQL.
 macro_rules! on_own_installation {
-    ($($name:ident),+ $(,)?) => {
+    (
+        $(postgres_in_each_run: $($each_run:ident),+;)?
+        $(postgres_before_release: $($before_release:ident),+;)?
+    ) => {
         mod sqlite {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                let folder = super::TempFolder::fresh();
-                Box::pin(super::$name(super::own_installation(&folder))).await;
-                folder.remove();
-            })+
+            $($(on_own_installation!(@sqlite $each_run);)+)?
+            $($(on_own_installation!(@sqlite $before_release);)+)?
         }
-        mod postgres {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
-            async fn $name() {
-                let folder = super::TempFolder::fresh();
-                Box::pin(super::$name(super::own_installation_on_postgres(&folder).await)).await;
-                folder.remove();
-            })+
+        $(mod postgres {
+            $(on_own_installation!(@postgres $each_run);)+
+        })?
+        $(mod postgres_before_release {
+            $(on_own_installation!(@postgres $before_release);)+
+        })?
+    };
+    (@sqlite $name:ident) => {
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        async fn $name() {
+            let folder = super::TempFolder::fresh();
+            Box::pin(super::$name(super::own_installation(&folder))).await;
+            folder.remove();
+        }
+    };
+    (@postgres $name:ident) => {
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs a PostgreSQL cluster: tests/run postgres trade starts one"]
+        async fn $name() {
+            let folder = super::TempFolder::fresh();
+            let settings = super::own_installation_on_postgres(&folder).await;
+            Box::pin(super::$name(settings)).await;
+            folder.remove();
         }
     };
 }
@@ -80,12 +97,14 @@ mod walk;
 mod wrong_clock;
 mod yard;
 
-on_own_installation!(
-    honest_cars_go_the_whole_way_without_an_officer,
-    lists_are_searched_paged_and_private,
-    stolen_car_is_shown_suspended_and_cannot_be_reported_as_exited,
-    buyer_link_opens_until_it_expires_or_is_withdrawn,
-);
+on_own_installation! {
+    postgres_in_each_run:
+        lists_are_searched_paged_and_private,
+        stolen_car_is_shown_suspended_and_cannot_be_reported_as_exited,
+        buyer_link_opens_until_it_expires_or_is_withdrawn;
+    postgres_before_release:
+        honest_cars_go_the_whole_way_without_an_officer;
+}
 
 fn own_installation(folder: &TempFolder) -> Settings {
     let mut settings = Settings::in_folder(&folder.0);

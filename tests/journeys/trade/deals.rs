@@ -14,7 +14,10 @@ use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::console_walk::page::list_links;
 use crate::pdf_text::extract_lines;
 
-on_own_installation!(deal_has_its_total_its_licence_and_its_files);
+on_own_installation! {
+    postgres_in_each_run:
+        deal_has_its_total_its_licence_and_its_files;
+}
 
 async fn deal_has_its_total_its_licence_and_its_files(settings: Settings) {
     let office = Office::open_for_invoices(settings).await;

@@ -13,10 +13,11 @@ use crate::platform::{self, CUSTOMS, Platform, TO_KAZAKHSTAN, person, sample_car
 
 const DECLARATION: &str = "940220260000000001";
 
-on_own_installation!(
-    exit_within_the_certificates_life_is_reported_after_its_expiry,
-    renewed_car_keeps_its_terms_and_leaves_only_once,
-);
+on_own_installation! {
+    postgres_before_release:
+        exit_within_the_certificates_life_is_reported_after_its_expiry,
+        renewed_car_keeps_its_terms_and_leaves_only_once;
+}
 
 impl Office {
     /// Certifies the electric car under a licence that ends on 20 March. Returns the id of its case.

@@ -10,16 +10,18 @@ use super::papers::assert_contains_all;
 use super::shipments::lines_of;
 use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation!(
-    download_never_bills_a_car_twice,
-    revisions_stay_as_issued_and_a_void_number_is_not_used_again,
-    renewed_car_keeps_its_invoice,
-    invoice_outlasts_a_renewal_and_a_corrected_vin,
-    car_renewed_for_another_buyer_gets_another_invoice,
-    invoice_follows_a_corrected_vin,
-    resold_car_leaves_its_first_invoice,
-    ordinary_progress_leaves_the_pro_forma_invoice_with_the_buyer,
-);
+on_own_installation! {
+    postgres_in_each_run:
+        revisions_stay_as_issued_and_a_void_number_is_not_used_again;
+    postgres_before_release:
+        download_never_bills_a_car_twice,
+        renewed_car_keeps_its_invoice,
+        invoice_outlasts_a_renewal_and_a_corrected_vin,
+        car_renewed_for_another_buyer_gets_another_invoice,
+        invoice_follows_a_corrected_vin,
+        resold_car_leaves_its_first_invoice,
+        ordinary_progress_leaves_the_pro_forma_invoice_with_the_buyer;
+}
 
 impl Office {
     /// The register of invoices, such as `HY-2026-0041/1 void`. It is read one paper a page.

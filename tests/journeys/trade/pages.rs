@@ -8,10 +8,12 @@ use super::office::{EXPORTER, Office, text};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::browser::Session;
 
-on_own_installation!(
-    cancelled_car_is_listed_once_and_offered_a_contract,
-    licensed_car_without_an_invoice_is_on_the_to_do_list
-);
+on_own_installation! {
+    postgres_in_each_run:
+        cancelled_car_is_listed_once_and_offered_a_contract;
+    postgres_before_release:
+        licensed_car_without_an_invoice_is_on_the_to_do_list;
+}
 
 async fn read_page(office: &Office, path: &str) -> String {
     let token = office.server.token_of(Role::Exporter, EXPORTER);

@@ -15,10 +15,11 @@ use super::office::{
 use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
 use crate::pdf_text::{contains_text, extract_lines};
 
-on_own_installation!(
-    young_car_becomes_ready_on_generated_papers_alone,
-    batch_papers_are_completed_downloaded_and_outdated_by_a_new_price,
-);
+on_own_installation! {
+    postgres_before_release:
+        young_car_becomes_ready_on_generated_papers_alone,
+        batch_papers_are_completed_downloaded_and_outdated_by_a_new_price;
+}
 
 impl Office {
     pub(super) async fn download_as(&self, (role, organisation): Party, path: &str) -> Response {

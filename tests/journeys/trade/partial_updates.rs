@@ -6,13 +6,14 @@ use tongguan::Settings;
 use super::office::{CLERK, Office, electric_car, refusal_of, task};
 use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation!(
-    mask_changes_only_the_named_fields_of_a_company,
-    mask_changes_only_the_named_fields_of_a_contract,
-    after_sales_terms_need_only_an_update_before_the_submission,
-    after_sales_terms_are_a_correction_after_the_submission,
-    update_that_omits_terms_or_language_takes_nothing_from_the_scan,
-);
+on_own_installation! {
+    postgres_before_release:
+        mask_changes_only_the_named_fields_of_a_company,
+        mask_changes_only_the_named_fields_of_a_contract,
+        after_sales_terms_need_only_an_update_before_the_submission,
+        after_sales_terms_are_a_correction_after_the_submission,
+        update_that_omits_terms_or_language_takes_nothing_from_the_scan;
+}
 
 async fn update_contract(office: &Office, mask: &str, contract: Value) -> Value {
     let path = format!("/v1/contracts/{}:update", office.contract_id);

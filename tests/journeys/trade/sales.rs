@@ -9,14 +9,16 @@ use super::office::{CLERK, EXPORTER, Office, Party, electric_car, refusal_of, te
 use super::papers::assert_contains_all;
 use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
 
-on_own_installation!(
-    licensed_sale_is_cancelled_and_the_car_sold_again_without_an_officer,
-    cancelling_is_no_way_around_a_theft,
-    sale_of_an_expired_car_is_cancelled,
-    officers_revocation_leaves_the_car_on_its_invoice,
-    car_is_found_by_its_sale_and_takes_its_shipping_documents,
-    erased_buyer_leaves_only_number_and_amount,
-);
+on_own_installation! {
+    postgres_in_each_run:
+        sale_of_an_expired_car_is_cancelled,
+        car_is_found_by_its_sale_and_takes_its_shipping_documents;
+    postgres_before_release:
+        licensed_sale_is_cancelled_and_the_car_sold_again_without_an_officer,
+        cancelling_is_no_way_around_a_theft,
+        officers_revocation_leaves_the_car_on_its_invoice,
+        erased_buyer_leaves_only_number_and_amount;
+}
 
 impl Office {
     /// Returns the reason of the refusal, which is null if there is none.

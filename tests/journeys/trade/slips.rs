@@ -11,16 +11,18 @@ use super::yard::{DECLARATION, LICENCE, items, yard_car};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::pdf_text::contains_text;
 
-on_own_installation!(
-    download_keeps_the_papers_of_a_car_that_has_left,
-    papers_print_the_route_of_each_car,
-    moved_car_keeps_what_describes_it,
-    second_clerk_learns_that_the_car_has_changed,
-    agent_of_a_cancelled_sale_never_reads_the_next_buyer,
-    quantity_of_an_open_batch_follows_its_cars,
-    amendment_states_the_price_of_a_case_without_a_contract,
-    figures_count_each_sale_once_and_say_what_they_leave_out,
-);
+on_own_installation! {
+    postgres_in_each_run:
+        agent_of_a_cancelled_sale_never_reads_the_next_buyer;
+    postgres_before_release:
+        download_keeps_the_papers_of_a_car_that_has_left,
+        papers_print_the_route_of_each_car,
+        moved_car_keeps_what_describes_it,
+        second_clerk_learns_that_the_car_has_changed,
+        quantity_of_an_open_batch_follows_its_cars,
+        amendment_states_the_price_of_a_case_without_a_contract,
+        figures_count_each_sale_once_and_say_what_they_leave_out;
+}
 
 const AGENT: Party = (Role::MarketplaceAgent, "91310000MA1FL0AB1X");
 const OFFICER: Party = (Role::LicenceOfficer, EXPORTER);

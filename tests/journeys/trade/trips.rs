@@ -7,7 +7,10 @@ use tongguan_access::Role;
 use super::office::{CLERK, EXPORTER, Office, electric_car, march, refusal_of, task, today};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation!(car_that_ships_earlier_keeps_its_batch_and_gets_its_licence);
+on_own_installation! {
+    postgres_before_release:
+        car_that_ships_earlier_keeps_its_batch_and_gets_its_licence;
+}
 
 impl Office {
     /// Reports a licence that ends on 15 March, before the contract's first departure.

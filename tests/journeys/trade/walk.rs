@@ -25,7 +25,10 @@ use ledger::{Ledger, LedgerCar, LedgerContract};
 use signatures::PaperStep;
 use slips::Slip;
 
-on_own_installation!(changed_sales_agree_with_a_ledger_and_reach_their_end);
+on_own_installation! {
+    postgres_before_release:
+        changed_sales_agree_with_a_ledger_and_reach_their_end;
+}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Trouble {
