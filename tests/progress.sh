@@ -1,4 +1,4 @@
-# What tests/run tells about a stage from its log: how far it has come, and where its time went.
+# What tests/run tells about a stage from its log: how far it has come, where its time went, and why it failed.
 
 describe_progress() { # log: the crates that cargo compiles, the tests that are done, or else the last line
     tr '\r' '\n' <"$1" | awk '
@@ -36,7 +36,29 @@ list_times() { # log of a stage of Rust tests
         /^test .* <[0-9.]+s>$/ { printf "%7.1f s  %s %s\n", substr($NF, 2), program, $2 }' "$1" | sort -rn | sed -n 1,20p
 }
 
-remove_progress() { # log: prints it without the lines of progress, and of tests that passed
-    tr '\r' '\n' <"$1" | grep -avE -e '^ *$' -e '^ +(Building|Compiling|Executable|Running) ' \
+remove_progress() { # copies its input without the lines of progress, and of tests that passed
+    tr '\r' '\n' | grep -avE -e '^ *$' -e '^ +(Building|Compiling|Executable|Running) ' \
         -e '^(test program:|time of program:|running [0-9]+ test|test result: ok)' -e '^test .* \.\.\. (ok|ignored)'
+}
+
+# Libtest does not capture what a test's child processes print, so such output names no test. It is
+# taken to belong to the next test that ends.
+remove_output_of_passed_tests() { # log
+    awk 'function flush(i) { for (i = 0; i < count; i++) print pending[i]; count = 0 }
+        /^test program: / { in_tests = 1; next }
+        /^(failures:$|time of program: )/ { flush(); in_tests = 0 }
+        !in_tests { print; next }
+        /^test [^ ]+ has been running for over / { next }
+        /test .* \.\.\. ok|^ok($| <)|^test result: ok/ { count = 0; next }
+        { pending[count++] = $0 }
+        /test .* \.\.\. FAILED|^FAILED($| <)/ { flush() }
+        END { flush() }' "$1"
+}
+
+describe_failure() { # log: at most 200 lines. What a time limit killed comes first, then the end of the log.
+    local cause='^(killed|still running): ' cause_lines
+    cause_lines=$(grep -acE -m 100 "$cause" "$1")
+
+    grep -aE -m 100 "$cause" "$1"
+    remove_output_of_passed_tests "$1" | remove_progress | grep -avE "$cause" | cut -c1-400 | tail -n $((200 - cause_lines))
 }
