@@ -36,6 +36,10 @@ LONGEST_PAUSE = 30.0  # seconds without writes of a role
 # Seconds in which `/readyz` may be wrong: Patroni takes 10 to see that it was cut off, and roles ask every 5.
 LONGEST_UNTRUTH = 20.0
 
+SUBMIT = "/v1/cars:batchSubmit"
+# CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, INTERNAL and UNAVAILABLE, in the result of one car.
+TRANSIENT_CODES = {1, 2, 4, 8, 13, 14}
+
 VEHICLE = {
     "brand": "new",
     "model": "T1",
@@ -204,7 +208,7 @@ class Load:
             for role, (path, body) in writes_of_other_roles(vin, serial).items():
                 answer = self.until_acknowledged(client, path, f"{vin}-{role}", body)
                 if role == "clearance" and answer:  # the case now asks every other role
-                    self.until_acknowledged(client, f"{path}/{answer['caseId']}:submit", f"{vin}-submitted", {})
+                    self.until_acknowledged(client, SUBMIT, f"{vin}-submitted", {"case_ids": [answer["caseId"]]})
             for version in range(2, EVENTS + 1):
                 if self.stopped.is_set():
                     return
@@ -214,7 +218,7 @@ class Load:
                 time.sleep(0.05)
 
     def until_acknowledged(self, client: str, path: str, request: str, body: dict[str, Any]) -> Any:
-        while True:
+        for attempt in itertools.count():
             try:
                 answer = self.call(client, path, {"request_id": request} | body)
             except urllib.error.HTTPError as error:
@@ -224,8 +228,14 @@ class Load:
             except (OSError, ValueError):
                 pass
             else:
-                self.acknowledged[request] = time.monotonic(), client
-                return answer
+                problem = answer["results"][0].get("problem") if path == SUBMIT else None
+                # A batch stores its key after its work, so a repetition can find the car submitted.
+                if not problem or (attempt > 0 and problem.get("reason") == "ERROR_REASON_ILLEGAL_TRANSITION"):
+                    self.acknowledged[request] = time.monotonic(), client
+                    return answer
+                if problem["code"] not in TRANSIENT_CODES:
+                    self.refused.append(f"{request}: {problem}")
+                    return None
             time.sleep(0.2)
 
     def watch_readiness(self, client: str) -> None:

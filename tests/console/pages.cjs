@@ -44,7 +44,7 @@ const main = async () => {
     const admin = /health on ([0-9.:]+)/.exec(fs.readFileSync(path.join(folder, "suite.log"), "utf8"))?.[1];
     const metrics = await fetch(`http://${admin}/metrics`);
     assert.equal(metrics.status, 200);
-    assert.match(await metrics.text(), /^rpc_server_call_duration_seconds_count.*SubmitCase/m);
+    assert.match(await metrics.text(), /^rpc_server_call_duration_seconds_count.*BatchSubmitCars/m);
     assert.equal((await fetch(`http://${admin}/metrics`, { method: "HEAD" })).status, 200);
   });
 
@@ -104,7 +104,7 @@ const main = async () => {
 
   await check("a certificate's picture is answered in plain words", async () => {
     const [picture, vin] = certificate(".png");
-    for (const [seen, word] of [["", "CHECK FIRST.*Now compare"], [vin, "CHECK FIRST.*only a test"], ["LSVAU2A37N2100005", "STOP.*another car"]]) {
+    for (const [seen, word] of [["", "CHECK FIRST.*Now compare"], [vin, "RELEASE.*only a TEST"], ["LSVAU2A37N2100005", "STOP.*another car"]]) {
       await page.goto(`${origin}/console/border`);
       await page.setInputFiles("#file", picture);
       await page.fill("#vin", seen);
@@ -236,7 +236,7 @@ const main = async () => {
 
   await check("a ship is checked against its manifest", async () => {
     const papers = ["04-", "05-", "07-"].map((number) => certificate(".pdf", number));
-    for (const [vins, word] of [[papers.map(([, vin]) => vin), "CHECK FIRST"], [[papers[0][1]], "STOP"]]) {
+    for (const [vins, word] of [[papers.map(([, vin]) => vin), "RELEASE"], [[papers[0][1]], "STOP"]]) {
       await page.goto(`${origin}/console/manifest`);
       await page.setInputFiles("#files", papers.map(([file]) => file));
       await page.fill("#vins", vins.join("\n"));

@@ -123,6 +123,18 @@ class Suite:
             time.sleep(0.2)
 
 
+def file_case(suite, token, dossier, opening):
+    """Opens a case, attaches the dossier's documents and submits the car. Returns the id of the case."""
+    case = suite.call(token, "/v1/cases", opening | {"exporter": dossier["exporter"]})["caseId"]
+    for document in dossier["documents"]:
+        suite.call(token, f"/v1/cases/{case}/documents", {"document": document})
+
+    (result,) = suite.call(token, "/v1/cars:batchSubmit", {"caseIds": [case]})["results"]
+    if "problem" in result:
+        sys.exit(f"not submitted: {result}")
+    return case
+
+
 def clear(suite, dossier):
     """The way of one car; the id of its certificate."""
     exporter = suite.token("exporter", dossier["exporter"]["code"])
@@ -143,10 +155,8 @@ def clear(suite, dossier):
         "destination": dossier["destination"],
         "trip": dossier["trip"],
         "declaredFacts": dossier["facts"],
-        "documents": dossier["documents"],
     }
-    filed = suite.call(exporter, "/v1/cases:batchFile", {"exporter": dossier["exporter"], "cases": [case]})["results"][0]
-    case = filed.get("caseId") or sys.exit(f"not filed: {filed}")
+    case = file_case(suite, exporter, dossier, case)
     decided = suite.until(exporter, case, {"SUBMITTED", "GATHERING"})
     answered = {step["kind"] for step in decided["steps"] if step["outcome"] == "OUTCOME_ANSWERED"}
     if decided["state"] != "CASE_STATE_READY" or not answered >= {"REGISTRY", "INSPECTION", "MAINTENANCE", "RULES"}:

@@ -239,8 +239,9 @@ restore() { # beside the original; what was certified and uploaded there is here
     token=$(tongguan two gateway token --role exporter --tenant sandbox-one --organisation 91654004MA8TGD002K) || return 1
     curl -sS --fail-with-body -H "authorization: Bearer $token" "http://127.0.0.1:${port[two]}/v1/certificates/$certificate" |
         grep -F "$certificate" && tongguan two clearance log fsck && same_evidence || return 1
-    # A copy issues certificates once somebody says that the original does not.
-    compose two run --rm --no-deps -T backup restore --original-is-stopped && car two sandbox-restored
+    # A copy issues certificates once somebody says that the original does not, and acknowledges the loss.
+    compose two run --rm --no-deps -T backup restore --original-is-stopped &&
+        compose two run --rm --no-deps -T backup restore --acknowledge-loss && car two sandbox-restored
 }
 
 same_evidence() {

@@ -44,6 +44,7 @@ impl CustomsClient {
     ) -> Result<(), Status> {
         let mut client = self.clearance.clone();
         let reserve = |movement: &str| clearance::ReserveCertificateRequest {
+            accept_test: true,
             request_id: format!("{car}-{movement}"),
             certificate_id: issued.certificate_id.clone(),
             movement: format!("{car}-{movement}"),
@@ -57,6 +58,7 @@ impl CustomsClient {
             .await?
             .into_inner();
         let consume = clearance::ConsumeCertificateRequest {
+            accept_test: true,
             request_id: format!("{car}-consume"),
             certificate_id: issued.certificate_id.clone(),
             reservation_id: reservation.reservation_id,

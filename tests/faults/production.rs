@@ -128,6 +128,7 @@ impl Production {
 
     async fn reserve(&self, car: &IssuedCertificate) -> Result<(), Status> {
         let request = pb::ReserveCertificateRequest {
+            accept_test: true,
             certificate_id: car.certificate_id.clone(),
             movement: "940220260000000001".to_owned(),
             ..Default::default()

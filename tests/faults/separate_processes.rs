@@ -409,7 +409,9 @@ async fn certificate_issuance_is_traced_even_with_a_sample_rate_of_zero() {
     let has_registry_span = names.iter().any(|name| name.starts_with("registry "));
     assert!(has_registry_span, "the last look before it: {names:?}");
 
-    let submitted = spans.iter().any(|span| span.name.ends_with("SubmitCase"));
+    let submitted = spans
+        .iter()
+        .any(|span| span.name.ends_with("BatchSubmitCars"));
     assert!(
         !submitted,
         "calls are recorded by their share, which is none"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the README's call of a customs system, and the calls of four guides, against the demo, and compares what they print
+# Runs the README's `verify` and its call of a customs system, and the calls of four guides, against the demo, and compares what they print
 # with the comments behind them.
 #
 #   TONGGUAN_BIN=target/debug/tongguan tests/interop/guides.sh
@@ -45,6 +45,13 @@ run_calls() { # a page, and the patterns of the lines at which its calls begin a
     check_stated_results
     echo "ok      $page: $(wc -l <expected) results"
 }
+
+page=README.md
+read -ra arguments < <(sed -n 's/^cargo run -- verify //p' "$ROOT/$page")
+"${clean[@]}" tongguan verify "${arguments[@]}" >verified 2>&1
+code=$?
+grep -q "exits with $code\." "$ROOT/$page" && grep -q '^VALID' verified && grep -q 'CHECK FIRST' verified || fail "verify exits with $code: $(<verified)"
+echo "ok      $page: verify"
 
 # The pages share the demo, as they do for a reader who follows one after the other.
 run_calls README.md '^## For a customs system' '^## '

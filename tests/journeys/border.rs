@@ -72,6 +72,7 @@ async fn certificate_already_used_for_export_is_accepted_at_the_importing_border
     assert_output(early, 1, "NOT_EXPORTED (not_exported)\n");
 
     let reserve = clearance::ReserveCertificateRequest {
+        accept_test: true,
         certificate_id: issued.certificate_id.clone(),
         movement: "D-1".into(),
         ..Default::default()
@@ -80,6 +81,7 @@ async fn certificate_already_used_for_export_is_accepted_at_the_importing_border
     let reservation = test_server.clearance().reserve_certificate(reserve).await;
 
     let consume = clearance::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: issued.certificate_id.clone(),
         reservation_id: reservation.unwrap().into_inner().reservation_id,
         ..Default::default()

@@ -11,6 +11,7 @@ use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::CaseState;
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
+use tongguan_api::clearance::v1::export_trade_client::ExportTradeClient;
 use tongguan_api::common::v1::Steering;
 use tongguan_api::google::r#type::Date;
 use tongguan_api::inspection::v1::ListInspectionsRequest;
@@ -79,12 +80,18 @@ impl Installation {
 
     /// Submits a case, and waits for its decision.
     async fn submit(&self, car: &Dossier, case_id: &str) -> clearance::Case {
-        let request = clearance::SubmitCaseRequest {
-            case_id: case_id.into(),
+        let request = clearance::BatchSubmitCarsRequest {
+            case_ids: vec![case_id.into()],
             ..Default::default()
         };
-        self.clearance()
-            .submit_case(self.as_exporter(car, request))
+        let trade = self
+            .0
+            .started
+            .suite
+            .routes
+            .get("tongguan.clearance.v1.ExportTrade");
+        ExportTradeClient::new(trade.unwrap().clone())
+            .batch_submit_cars(self.as_exporter(car, request))
             .await
             .unwrap();
 

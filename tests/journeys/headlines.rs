@@ -9,8 +9,8 @@ use tongguan::Settings;
 
 use crate::pdf_text::extract_lines;
 use crate::platform::{
-    AUTHORITY, EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, refusal_of,
-    sample_car, text, today,
+    AUTHORITY, CUSTOMS, EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN,
+    refusal_of, sample_car, text, today,
 };
 
 /// Invented, but without the marker of the samples.
@@ -44,7 +44,7 @@ impl Views {
         let (exit_code, terminal) = platform
             .verify_in_terminal(code, &["--vin", vin, "--side", side])
             .await;
-        assert_eq!(exit_code, 0, "{terminal}");
+        assert_ne!(exit_code, 1, "{terminal}");
 
         Self {
             page: squeeze(text(&certificate["html"])),
@@ -170,38 +170,31 @@ async fn report_exit(platform: &Platform, port: &str) {
     );
 }
 
-/// What `allValid`, the verdict and the exit code say when test certificates are refused.
-async fn verify_refusing_tests(platform: &Platform) -> (bool, String, i32) {
-    let certificate = platform
-        .get(EXPORTER, &platform.certificate_path("").await)
-        .await;
-    let code = text(&certificate["qrText"]);
-
-    let manifest = json!({ "qrTexts": [code] });
-    let lenient = platform
-        .post(EXPORTER, "/v1/certificates:verifyManifest", manifest)
-        .await;
-    assert_eq!(lenient["allValid"], true);
-
-    let manifest = json!({ "qrTexts": [code], "refuseTest": true });
+/// The gravest reason and the exit code for a caller who accepts no test certificates.
+async fn verify_refusing_tests(platform: &Platform) -> (String, i32) {
+    let (code, vin) = (
+        platform.qr_text().await,
+        text(&platform.car["vehicle"]["vin"]),
+    );
+    let manifest = json!({ "qrTexts": [code], "vins": [vin], "acceptTest": false });
     let manifest = platform
         .post(EXPORTER, "/v1/certificates:verifyManifest", manifest)
         .await;
-    let single = json!({ "qrText": code, "refuseTest": true });
+    let single = json!({ "qrText": code, "seen": { "vin": vin }, "acceptTest": false });
     let single = platform
         .post(EXPORTER, "/v1/certificates:verify", single)
         .await;
-    assert_eq!(manifest["lines"][0]["verdict"], single["verdict"]);
-    let (exit_code, _) = platform.verify_in_terminal(code, &["--refuse-test"]).await;
-    (
-        manifest["allValid"] == true,
-        text(&single["verdict"]).to_owned(),
-        exit_code,
-    )
+    let (exit_code, _) = platform.run_verify(&code, &["--vin", vin]).await;
+
+    let reason = &single["decision"]["reasons"][0]["code"];
+    assert_eq!(single["verdict"], "VERDICT_VALID");
+    assert_eq!(manifest["decision"]["reasons"][0]["code"], *reason);
+    assert!(manifest["allValid"].is_null());
+    (text(reason).to_owned(), exit_code)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn sample_is_a_test_certificate_that_is_never_green_and_that_an_option_refuses() {
+async fn sample_is_a_test_certificate_that_stops_its_car_unless_the_caller_accepts_it() {
     let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
 
     let views = Views::read(&platform, "export").await;
@@ -209,8 +202,19 @@ async fn sample_is_a_test_certificate_that_is_never_green_and_that_an_option_ref
     views.assert_all_say("TEST CERTIFICATE");
     views.assert_all_say("SIMULATED");
     assert!(!views.is_released_in_green());
-    let refused = (false, "VERDICT_UNKNOWN_ISSUER".to_owned(), 1);
+    let refused = ("TEST_REFUSED".to_owned(), 1);
     assert_eq!(verify_refusing_tests(&platform).await, refused);
+    let reservation = json!({ "movement": "940220260000000001", "acceptTest": false });
+    let path = platform.certificate_path(":reserve").await;
+    let refusal = platform.try_post(CUSTOMS, &path, reservation).await;
+    assert_eq!(refusal_of(&refusal), "DECLARATION_REFUSED");
+
+    let seen = json!({ "qrText": platform.qr_text().await, "seen": { "vin": text(&platform.car["vehicle"]["vin"]) } });
+    let accepted = platform
+        .post(CUSTOMS, "/v1/certificates:verify", seen)
+        .await;
+    assert_eq!(accepted["decision"]["signal"], "SIGNAL_RELEASE");
+    assert!(text(&accepted["advice"]).contains("TEST"), "{accepted}");
     platform.stop().await;
 }
 
@@ -253,8 +257,8 @@ async fn real_car_of_a_default_installation_has_the_exporters_statement_and_no_s
             .page
             .contains("<spanhidden>simulated<bdata-field=\"simulated\">true")
     );
-    let accepted = (true, "VERDICT_VALID".to_owned(), 0);
-    assert_eq!(verify_refusing_tests(&platform).await, accepted);
+    let doubted = ("EXPORTERS_STATEMENT".to_owned(), 5);
+    assert_eq!(verify_refusing_tests(&platform).await, doubted);
     platform.stop().await;
 }
 

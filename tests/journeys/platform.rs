@@ -2,6 +2,8 @@
 
 use std::time::{Duration, Instant};
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use reqwest::{Client, Method, Response};
 use serde_json::{Value, json};
 use time::format_description::well_known::Rfc3339;
@@ -87,6 +89,30 @@ fn to_dossier(car: &Value) -> Dossier {
 
 pub(crate) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
+}
+
+/// Most cars of the journeys are samples. So a request at the border accepts test certificates, unless it says otherwise.
+pub(crate) fn accept_test_by_default(path: &str, mut body: Value) -> Value {
+    const VERBS: [&str; 5] = [
+        ":verify",
+        ":verifyManifest",
+        ":check",
+        ":reserve",
+        ":consume",
+    ];
+
+    let request = if path.starts_with("/v1/exportDeclarations:") {
+        body.get_mut("declaration")
+    } else if path.starts_with("/v1/certificates") && VERBS.iter().any(|verb| path.ends_with(verb))
+    {
+        Some(&mut body)
+    } else {
+        None
+    };
+    if let Some(Value::Object(fields)) = request {
+        fields.entry("acceptTest").or_insert(true.into());
+    }
+    body
 }
 
 /// The reason of a refused call; empty if it succeeded.
@@ -264,6 +290,7 @@ impl Platform {
 
     /// Returns the response, also if it is a refusal.
     pub(crate) async fn try_post(&self, caller: Person, path: &str, body: Value) -> Value {
+        let body = accept_test_by_default(path, body);
         let response = self
             .send(caller, Method::POST, path, body.to_string().into())
             .await;
@@ -325,12 +352,30 @@ impl Platform {
         page.text().await.unwrap()
     }
 
-    /// Runs `tongguan verify` against this platform, at its time. Returns the exit code and the output.
+    /// Runs `tongguan verify` with this platform's root key, and accepts a test certificate.
     pub(crate) async fn verify_in_terminal(
         &self,
         qr_text: &str,
         options: &[&str],
     ) -> (i32, String) {
+        let trust = self
+            .client
+            .get(self.url("/v1/trustBundle"))
+            .send()
+            .await
+            .unwrap();
+        let trust: Value = trust.json().await.unwrap();
+        let root_key = STANDARD.decode(text(&trust["rootKey"])).unwrap();
+        let root = self.folder.0.join("root-key.hex");
+        std::fs::write(&root, hex::encode(root_key)).unwrap();
+
+        let trusting = ["--root", root.to_str().unwrap(), "--accept-test"];
+        self.run_verify(qr_text, &[&trusting, options].concat())
+            .await
+    }
+
+    /// Runs `tongguan verify` against this platform, at its time. Returns the exit code and the output.
+    pub(crate) async fn run_verify(&self, qr_text: &str, options: &[&str]) -> (i32, String) {
         let mut command = tongguan_command(&self.folder.0);
         let now = self.server.clock.now().format(&Rfc3339).unwrap();
         command
@@ -489,10 +534,15 @@ impl Platform {
         report
     }
 
+    pub(crate) async fn submit_car(&self, exporter: Person, case_id: &str) {
+        let request = json!({ "caseIds": [case_id] });
+        let response = self.post(exporter, "/v1/cars:batchSubmit", request).await;
+        assert!(response["results"][0]["problem"].is_null(), "{response}");
+    }
+
     /// The exporter submits the case again. Returns it once it is decided.
     pub(crate) async fn submit_again(&self) -> Value {
-        self.post(EXPORTER, &self.case_path(":submit"), json!({}))
-            .await;
+        self.submit_car(EXPORTER, &self.case_id).await;
         self.wait_for_decision(EXPORTER, &self.case_path("")).await
     }
 

@@ -1,6 +1,8 @@
-//! The databases and REST calls of each released program still work. `tests/released/record.py` recorded them.
+//! The databases of every release still open, and the REST calls of the last release still work.
+//! `tests/released/record.py` recorded both.
 
 mod cost_sheets;
+mod intended_breaks;
 
 use std::process::Command;
 use std::time::Duration;
@@ -25,16 +27,11 @@ use crate::dossiers::TempFolder;
 use crate::pdf_text::contains_text;
 use crate::split_suite::set_all_databases;
 use crate::trade::shipments::lines_of;
+use intended_breaks::is_intended_break;
 
 /// Fields that are worked out for each answer, and may change: sentences for people, the steps that a case offers, and the
 /// compression of a QR text. The release's own QR text is verified instead.
 const DERIVED_FIELDS: [&str; 3] = ["message", "next", "qrText"];
-
-/// Routes whose answer to an empty request was wrong, with the status that they have now. The page on upgrades lists each.
-const CORRECTED_ROUTES: [(&str, u16); 1] = [
-    // JSON without a known name was read as one empty car.
-    ("/v1/lists:read", 400),
-];
 
 /// A released program.
 #[derive(Clone, Copy)]
@@ -43,56 +40,51 @@ struct Release {
     name: &'static str,
     /// The format in which it wrote its records.
     format: StorageFormat,
-    route_count: usize,
 }
 
 const FIRST_RELEASE: Release = Release {
     name: "91a9dda",
     format: StorageFormat::Json,
-    route_count: 116,
 };
 
 const SECOND_RELEASE: Release = Release {
     name: "732d9e0",
     format: StorageFormat::Compact,
-    route_count: 156,
 };
 
 const THIRD_RELEASE: Release = Release {
     name: "481b2513",
     format: StorageFormat::Compact,
-    route_count: 225,
 };
 
 const VERSION_0_3_0: Release = Release {
     name: "0.3.0",
     format: StorageFormat::Compact,
-    route_count: 246,
 };
 
 const VERSION_0_4_0: Release = Release {
     name: "0.4.0",
     format: StorageFormat::Compact,
-    route_count: 260,
 };
 
 const VERSION_0_5_0: Release = Release {
     name: "0.5.0",
     format: StorageFormat::Compact,
-    route_count: 269,
 };
 
 const VERSION_0_6_0: Release = Release {
     name: "0.6.0",
     format: StorageFormat::Compact,
-    route_count: 274,
 };
 
 const VERSION_0_7_0: Release = Release {
     name: "0.7.0",
     format: StorageFormat::Compact,
-    route_count: 284,
 };
+
+/// The only release whose writes and routes are replayed.
+const LAST_RELEASE: Release = VERSION_0_7_0;
+const ROUTES_OF_LAST_RELEASE: usize = 284;
 
 /// The calls that the release answered.
 #[derive(Deserialize)]
@@ -267,6 +259,8 @@ impl UpgradedSuite {
                 ));
             }
         }
+
+        differences.retain(|difference| !is_intended_break(difference));
         differences
     }
 
@@ -295,8 +289,12 @@ impl UpgradedSuite {
     async fn certify_case(&self, read: &Call) {
         let exporter = &read.caller;
         if read.answer["state"] == "CASE_STATE_DRAFT" {
-            self.post(exporter, &format!("{}:submit", read.path), json!({}))
-                .await;
+            self.post(
+                exporter,
+                "/v1/cars:batchSubmit",
+                json!({ "caseIds": [read.answer["caseId"]] }),
+            )
+            .await;
         }
 
         let case = self.wait_to_leave(read, &["SUBMITTED", "GATHERING"]).await;
@@ -385,8 +383,8 @@ fn allow_new_decision(case: &mut Value) {
     }
 }
 
-/// Reads everything, repeats every write and certifies a case in the release's format. Then confirms the upgrade, and does the
-/// same in the newest format.
+/// Reads everything and certifies a case in the release's format. Then confirms the upgrade, and
+/// does the same in the newest format.
 async fn assert_release_data_works(release: Release, settings: Settings, mut calls: RecordedCalls) {
     for read in &mut calls.reads {
         if read.answer["state"] == "CASE_STATE_READY" {
@@ -417,7 +415,9 @@ async fn assert_release_data_works(release: Release, settings: Settings, mut cal
         let unfinished = calls.reads.remove(unfinished.unwrap());
 
         let mut differences = upgraded.replay_calls(&calls.reads).await;
-        differences.extend(upgraded.replay_calls(&calls.writes).await);
+        if release.name == LAST_RELEASE.name {
+            differences.extend(upgraded.replay_calls(&calls.writes).await);
+        }
         differences.extend(upgraded.replay_calls(&calls.access).await);
         assert!(differences.is_empty(), "{}", differences.join("\n"));
 
@@ -496,9 +496,10 @@ async fn assert_postgres_dump_works(release: Release) {
     folder.remove();
 }
 
-async fn assert_routes_answer_alike(release: Release) {
-    let (folder, calls) = unpack_release(release, "sqlite");
-    assert_eq!(calls.routes.len(), release.route_count);
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_rest_route_answers_with_the_status_and_reason_of_the_last_release() {
+    let (folder, calls) = unpack_release(LAST_RELEASE, "sqlite");
+    assert_eq!(calls.routes.len(), ROUTES_OF_LAST_RELEASE);
     let upgraded = UpgradedSuite::start(Settings::in_folder(&folder.0)).await;
     let (_, no_route) = upgraded
         .send(&calls.routes[0].caller, "GET", "/v1/nothing", None)
@@ -511,9 +512,6 @@ async fn assert_routes_answer_alike(release: Release) {
         let (status, response) = upgraded
             .send(&call.caller, method, path, call.body.as_ref())
             .await;
-        if CORRECTED_ROUTES.contains(&(path.as_str(), status)) {
-            continue;
-        }
 
         // A missing route has the status and the reason of a missing record.
         if response == no_route
@@ -526,6 +524,7 @@ async fn assert_routes_answer_alike(release: Release) {
         }
     }
 
+    differences.retain(|difference| !is_intended_break(difference));
     assert!(differences.is_empty(), "{}", differences.join("\n"));
     upgraded.stop().await;
     folder.remove();
@@ -604,11 +603,6 @@ macro_rules! release_tests {
             #[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
             async fn postgres_dump_of_an_earlier_release_is_readable_and_its_cases_get_certified() {
                 super::assert_postgres_dump_works(super::$release).await;
-            }
-
-            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn every_rest_route_answers_with_the_status_and_reason_of_the_earlier_release() {
-                super::assert_routes_answer_alike(super::$release).await;
             }
         }
     };

@@ -13,6 +13,7 @@ use tongguan_access::{Grant, Role};
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::certificate::State;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
+use tongguan_api::clearance::v1::export_trade_client::ExportTradeClient;
 use tongguan_api::clearance::v1::{CaseState, Verdict};
 use tongguan_api::gateway::v1 as gateway;
 use tongguan_api::gateway::v1::sandbox_client::SandboxClient;
@@ -171,13 +172,12 @@ impl Sandbox {
         sandbox
             .set_day(sandbox.env.clock.today_in_china().next_day().unwrap())
             .await;
-        let request = clearance::SubmitCaseRequest {
-            case_id: sandbox.case_id.clone(),
+        let request = clearance::BatchSubmitCarsRequest {
+            case_ids: vec![sandbox.case_id.clone()],
             ..Default::default()
         };
-        let mut client = sandbox.clearance();
-        client
-            .submit_case(sandbox.request_as(Role::Exporter, request))
+        ExportTradeClient::new(sandbox.channel("tongguan.clearance.v1.ExportTrade"))
+            .batch_submit_cars(sandbox.request_as(Role::Exporter, request))
             .await
             .unwrap();
         sandbox

@@ -335,6 +335,7 @@ async fn online_verdict_follows_the_issuers_current_state() {
     } = &env;
     let issued = test_server.certify(&dossiers[0]).await.certificate;
     let reserve = clearance::ReserveCertificateRequest {
+        accept_test: true,
         certificate_id: issued.certificate_id.clone(),
         movement: "D-1".into(),
         ..Default::default()

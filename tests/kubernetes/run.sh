@@ -248,6 +248,7 @@ step_restore() {
     within 120 has_two_replicas_of_each_role
     within 60 answers_everywhere
     [[ $(count_cases acme) == 1 && $(count_cases sandbox-lost) == 0 ]]
+    manual 'Back up and restore' 5
     certify sandbox-restored
 }
 

@@ -13,7 +13,7 @@ import urllib.parse
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "containers"))
 
-from car import Suite, read_dossier  # noqa: E402
+from car import Suite, file_case, read_dossier  # noqa: E402
 
 # More than any port accepts.
 OVERSIZED_BYTES = 1 << 32
@@ -26,9 +26,9 @@ def refuse_a_car(server: str, command: tuple[str, ...]) -> None:
     exporter = suite.token("exporter", dossier["exporter"]["code"])
 
     suite.call(exporter, "/v1/vehicles:batchRegister", {"vehicles": [dossier["vehicle"]]})
-    case = {"vin": dossier["vehicle"]["vin"], "destination": "KE", "documents": dossier["documents"]}
-    filed = suite.call(exporter, "/v1/cases:batchFile", {"exporter": dossier["exporter"], "cases": [case]})
-    print(suite.until(exporter, filed["results"][0]["caseId"], {"SUBMITTED", "GATHERING"})["state"])
+    trip = {"commodity_code": dossier["trip"]["commodity_code"]}
+    case = file_case(suite, exporter, dossier, {"vin": dossier["vehicle"]["vin"], "destination": "KE", "trip": trip})
+    print(suite.until(exporter, case, {"SUBMITTED", "GATHERING"})["state"])
 
 
 def read_from_abroad(server: str, command: tuple[str, ...]) -> None:

@@ -100,6 +100,11 @@ def open_case(release: Release, car: Json, exporter: Json) -> str:
     return case_id
 
 
+def submit_car(release: Release, exporter: Json, case_id: str) -> None:
+    (result,) = release.post(exporter, "/v1/cars:batchSubmit", {"case_ids": [case_id]})["results"]
+    assert not result.get("problem"), result
+
+
 def settle_finding(release: Release, car: Json, bodies: dict[str, str]) -> None:
     """Stores a car that was declared as flooded, the settlement of that finding, and a reopened reading."""
     exporter = caller("exporter", car["exporter"]["code"])
@@ -107,11 +112,15 @@ def settle_finding(release: Release, car: Json, bodies: dict[str, str]) -> None:
     car["facts"]["vehicle.damage"] = ["flood"]
     register(release, car, exporter)
     inspect(release, car, exporter, bodies)
-    case = f"/v1/cases/{open_case(release, car, exporter)}"
-    release.write(exporter, f"{case}:submit", {})
+    case_id = open_case(release, car, exporter)
+    case = f"/v1/cases/{case_id}"
+    submit_car(release, exporter, case_id)
     release.wait(exporter, case, "REFUSED")
     # A finding can be settled once the case itself no longer states it.
-    release.write(exporter, f"{case}:submit", {"declared_facts": {"vehicle.damage": []}})
+    update = {"case_id": case_id, "facts": {"vehicle.damage": []}}
+    (result,) = release.post(exporter, "/v1/cars:batchUpdate", {"cars": [update]})["results"]
+    assert not result.get("problem"), result
+    submit_car(release, exporter, case_id)
     release.wait(exporter, case, "NEEDS_INFORMATION")
 
     entries = release.send(officer, "GET", f"{case}/history")["answer"]["entries"]
@@ -131,7 +140,7 @@ def clear(release: Release, car: Json, state: str, bodies: dict[str, str]) -> No
     case_id = open_case(release, car, exporter)
     case = f"/v1/cases/{case_id}"
     if state != "DRAFT":
-        release.write(exporter, f"{case}:submit", {})
+        submit_car(release, exporter, case_id)
     if state == "CERTIFIED":
         release.wait(exporter, case, "READY")
         paths.append(license_case(release, car, exporter, case_id))

@@ -158,6 +158,7 @@ class ChangedSales:
             "commodity_code": car["trip"]["commodity_code"],
             "quantity": 1,
             "cars": [{"vin": licensed["vin"]}],
+            "accept_test": True,
         }
         for step in ("reserve", "clear"):
             release.post(customs, f"/v1/exportDeclarations:{step}", {"declaration": declaration})

@@ -1,4 +1,4 @@
-"""Adds the sums of a released program to `cost-sheets.json`, for `tests/journeys/released/cost_sheets.rs`.
+"""Writes the sums of a released program into `cost-sheets.json`, for `tests/journeys/released/cost_sheets.rs`.
 
     python3 tests/released/cost_sheets.py PROGRAM
 
@@ -32,13 +32,11 @@ def price_car(program: str, sheet: str, facts: dict[str, Any]) -> str | None:
 
 
 def main(program: str) -> None:
-    version = subprocess.check_output([program, "--version"], text=True).split()[1]
     recording = json.loads(RECORDING.read_text())
 
     for sheet in recording["sheets"]:
-        if version not in sheet.setdefault("sums", {}):
-            text = "\n".join(sheet["rows"])
-            sheet["sums"][version] = [price_car(program, text, car) for car in recording["cars"]]
+        text = "\n".join(sheet["rows"])
+        sheet["sums"] = [price_car(program, text, car) for car in recording["cars"]]
     RECORDING.write_text(json.dumps(recording, ensure_ascii=False, indent=1) + "\n")
 
 

@@ -42,7 +42,7 @@ pub fn decide_at_border(facts: &BorderFacts) -> (Decision, Option<NextCall>) {
     let of_verdict = find_reason_of_verdict(facts);
     let mut reasons = facts.remarks.clone();
     reasons.extend(of_verdict);
-    reasons.extend(facts.headline.and_then(find_reason_of_headline));
+    reasons.extend(find_reason_of_headline(facts));
 
     // Nobody need compare a car that cannot pass anyway.
     let may_pass = reasons
@@ -76,11 +76,9 @@ fn find_reason_of_verdict(facts: &BorderFacts) -> Option<Reason> {
     let has = |reason| facts.remarks.contains(&reason);
     Some(match facts.verdict {
         Verdict::Valid | Verdict::Exported => return None,
-        Verdict::UnknownIssuer if has(Reason::TestRefused) => Reason::TestRefused,
         Verdict::Revoked if has(Reason::ReportedStolen) => Reason::ReportedStolen,
         Verdict::OtherCar if has(Reason::VinMistyped) => Reason::VinMistyped,
         Verdict::CouldNotCheck if has(Reason::TheftNotChecked) => Reason::TheftNotChecked,
-        Verdict::CouldNotCheck if has(Reason::TestNotChecked) => Reason::TestNotChecked,
 
         Verdict::Used => match (facts.side, facts.progress) {
             // A ship whose manifest states no side carries cars that customs has cleared.
@@ -101,9 +99,10 @@ fn find_reason_of_verdict(facts: &BorderFacts) -> Option<Reason> {
     })
 }
 
-fn find_reason_of_headline(kind: HeadlineKind) -> Option<Reason> {
-    match kind {
-        HeadlineKind::Test => Some(Reason::TestCertificate),
+fn find_reason_of_headline(facts: &BorderFacts) -> Option<Reason> {
+    match facts.headline? {
+        HeadlineKind::Test if facts.accepts_test => Some(Reason::TestCertificate),
+        HeadlineKind::Test => Some(Reason::TestRefused),
         HeadlineKind::NoAuthorityKnown => Some(Reason::NoAuthorityKnown),
         HeadlineKind::ExportersStatement => Some(Reason::ExportersStatement),
         HeadlineKind::PartlyRecorded => Some(Reason::PartlyRecorded),
@@ -135,7 +134,7 @@ fn choose_next_call(facts: &BorderFacts, decision: &Decision) -> Option<NextCall
                 Reason::VinMistyped
                 | Reason::NotChecked
                 | Reason::TheftNotChecked
-                | Reason::TestNotChecked,
+                | Reason::DataLost,
             ),
             _,
         ) => Some(NextCall::VerifyCertificate),

@@ -143,12 +143,12 @@ impl Decision {
         self.severity().signal()
     }
 
-    /// The sentences of the reasons that keep the car from a plain release.
+    /// The sentences of the reasons that keep the car from a plain release. An accepted test
+    /// certificate is named too, so that no surface shows its release without the word TEST.
     pub fn list_objections(&self, language: Language) -> Vec<&str> {
-        let objections = self
-            .reasons
-            .iter()
-            .filter(|reason| reason.severity() > Severity::Note);
+        let objections = self.reasons.iter().filter(|reason| {
+            reason.severity() > Severity::Note || reason.known() == Some(Reason::TestCertificate)
+        });
         objections.map(|reason| reason.text(language)).collect()
     }
 

@@ -109,8 +109,9 @@ impl DeclarationDecision {
 
     /// The call that takes the declaration on, clears a matter up, or ends what customs has begun.
     pub fn next_step(&self) -> Option<Step> {
-        const ENDED_BY_A_CHECK: [Reason; 3] = [
+        const ENDED_BY_A_CHECK: [Reason; 4] = [
             Reason::NotChecked,
+            Reason::DataLost,
             Reason::OpenDifference,
             Reason::VinMistyped,
         ];

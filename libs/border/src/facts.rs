@@ -8,7 +8,7 @@ use tongguan_vocabulary::evidence::FindingKind;
 
 use crate::headline::read_headline;
 use crate::reason::Reason;
-use crate::wire::{encode_comparisons, encode_verdict, identify_car};
+use crate::wire::{encode_comparisons, encode_verdict, identify_car, read_decision};
 
 /// The call that asks for the decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -113,6 +113,8 @@ pub struct BorderFacts {
     pub verdict: Verdict,
     /// Who stands behind it; `None` if its signature is not valid.
     pub headline: Option<HeadlineKind>,
+    /// True if the caller lets a test certificate count like a real one.
+    pub accepts_test: bool,
     /// How the car compares with it.
     pub car: CarMatch,
     /// Whether the issuer was heard.
@@ -131,12 +133,6 @@ impl BorderFacts {
             &verification.warnings,
             verification.headline.as_ref(),
         );
-        remarks.extend(
-            verification
-                .findings
-                .first()
-                .and_then(|code| read_test_refusal(code)),
-        );
         remarks.extend(list_remarks_of_findings(&verification.car_findings));
         remarks.extend((!verification.conditions.is_empty()).then_some(Reason::Conditions));
 
@@ -153,6 +149,7 @@ impl BorderFacts {
             headline: (!verification.record_json.is_empty()).then(|| {
                 read_headline(verification.headline.as_ref(), verification.simulated).kind
             }),
+            accepts_test: false,
             car: CarMatch::from_comparisons(&verification.comparisons),
             issuer: IssuerReach::Answered,
             progress,
@@ -166,15 +163,13 @@ impl BorderFacts {
         side: Side,
         is_listed_once: bool,
     ) -> Self {
-        let mut remarks = list_remarks(&line.alerts, &line.warnings, line.headline.as_ref());
-        remarks.extend(read_test_refusal(&line.finding));
-
         Self {
             occasion: Occasion::Manifest,
             side,
             verdict: line.verdict(),
             headline: (!line.vin.is_empty())
                 .then(|| read_headline(line.headline.as_ref(), line.simulated).kind),
+            accepts_test: false,
             car: if is_listed_once {
                 CarMatch::Same
             } else {
@@ -184,7 +179,7 @@ impl BorderFacts {
             progress: line.export.as_ref().map_or(Progress::NotCleared, |export| {
                 Progress::from_export(export, false)
             }),
-            remarks,
+            remarks: list_remarks(&line.alerts, &line.warnings, line.headline.as_ref()),
         }
     }
 
@@ -207,6 +202,9 @@ impl BorderFacts {
                 )
                 .kind
             }),
+            // The issuer knows whether the caller's token belongs to the certificate's sandbox.
+            accepts_test: answer
+                .is_some_and(|answer| read_decision(answer).has(Reason::TestCertificate)),
             car: CarMatch::from_report(&report.comparisons),
             issuer,
             progress: of_issuer
@@ -229,6 +227,7 @@ impl BorderFacts {
             .remarks
             .extend(codes.filter_map(Reason::from_code).filter(|reason| {
                 [
+                    Reason::IssuerSimulated,
                     Reason::NotChecked,
                     Reason::RecordsUnread,
                     Reason::DataLost,
@@ -292,15 +291,6 @@ fn list_remarks(
 /// A warning about a certificate has the code of its reason.
 pub(crate) fn read_warning(warning: &pb::LicenceBatchWarning) -> Reason {
     Reason::from_code(&warning.code).unwrap_or(Reason::OtherWarning)
-}
-
-/// `code` is that of the finding which gave the verdict.
-fn read_test_refusal(code: &str) -> Option<Reason> {
-    match code {
-        "test_certificate" => Some(Reason::TestRefused),
-        "test_not_checked" => Some(Reason::TestNotChecked),
-        _ => None,
-    }
 }
 
 fn list_remarks_of_findings(findings: &[CarFinding]) -> impl Iterator<Item = Reason> {

@@ -7,7 +7,7 @@ use tongguan_language::{Language, Message, message};
 pub enum Severity {
     /// The car is released all the same.
     Note,
-    /// A person should look before the car passes. A program may go on.
+    /// A person should look before the car passes. Only a person lets a program go on.
     Doubt,
     /// The car must wait, although nothing may be wrong with it.
     Unsettled,
@@ -53,6 +53,7 @@ reasons! {
     OtherCar "OTHER_CAR" Stop "border-reason-other-car";
     OtherPhotograph "OTHER_PHOTOGRAPH" Stop "border-reason-other-photograph";
     TestRefused "TEST_REFUSED" Stop "border-reason-test-refused";
+    IssuerSimulated "ISSUER_SIMULATED" Stop "border-reason-issuer-simulated";
     Superseded "SUPERSEDED" Stop "border-reason-superseded";
     Expired "EXPIRED" Stop "border-reason-expired";
     Used "USED" Stop "border-reason-used";
@@ -80,7 +81,7 @@ reasons! {
 
     NotChecked "NOT_CHECKED" Unsettled "border-reason-not-checked";
     TheftNotChecked "THEFT_NOT_CHECKED" Unsettled "border-reason-theft-not-checked";
-    TestNotChecked "TEST_NOT_CHECKED" Unsettled "border-reason-test-not-checked";
+    DataLost "DATA_LOST" Unsettled "border-reason-data-lost";
     FileUnread "FILE_UNREAD" Unsettled "border-reason-file-unread";
     OtherDestination "OTHER_DESTINATION" Unsettled "border-reason-other-destination";
     OpenDifference "OPEN_DIFFERENCE" Unsettled "border-reason-open-difference";
@@ -89,7 +90,7 @@ reasons! {
     NotReserved "NOT_RESERVED" Unsettled "border-reason-not-reserved";
     NotCleared "NOT_CLEARED" Unsettled "border-reason-not-cleared";
 
-    TestCertificate "TEST_CERTIFICATE" Doubt "border-reason-test-certificate";
+    RootNotChosen "ROOT_NOT_CHOSEN" Doubt "border-reason-root-not-chosen";
     NoAuthorityKnown "NO_AUTHORITY_KNOWN" Doubt "border-reason-no-authority-known";
     ExportersStatement "EXPORTERS_STATEMENT" Doubt "border-reason-exporters-statement";
     PartlyRecorded "PARTLY_RECORDED" Doubt "border-reason-partly-recorded";
@@ -97,7 +98,6 @@ reasons! {
     VinNotListed "VIN_NOT_LISTED" Doubt "border-reason-vin-not-listed";
     Findings "FINDINGS" Doubt "border-reason-findings";
     RecordsUnread "RECORDS_UNREAD" Doubt "border-reason-records-unread";
-    DataLost "DATA_LOST" Doubt "border-reason-data-lost";
     IssuerSilent "ISSUER_SILENT" Doubt "border-reason-issuer-silent";
     OtherColourSeen "OTHER_COLOUR_SEEN" Doubt "border-reason-other-colour-seen";
     LastDayMoved "LAST_DAY_MOVED" Doubt "border-reason-last-day-moved";
@@ -108,6 +108,7 @@ reasons! {
     TokenNotAccepted "TOKEN_NOT_ACCEPTED" Doubt "border-reason-token-not-accepted";
     OtherWarning "OTHER_WARNING" Doubt "border-reason-other-warning";
 
+    TestCertificate "TEST_CERTIFICATE" Note "border-reason-test-certificate";
     FindingsNotSeen "FINDINGS_NOT_SEEN" Note "border-reason-findings-not-seen";
     Overridden "OVERRIDDEN" Note "border-reason-overridden";
     Waivers "WAIVERS" Note "border-reason-waivers";

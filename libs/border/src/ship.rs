@@ -89,11 +89,11 @@ impl ShipDecision {
         }
     }
 
-    /// The value of `all_valid`. It ignores another destination, because ships call at several ports.
+    /// The value of `all_valid`: the ship is released. It ignores another destination, because ships call at several ports.
     pub fn is_all_valid(&self) -> bool {
         let mut reasons = self.whole.reasons().iter();
         reasons.all(|reason| {
-            reason.severity() <= Severity::Doubt || reason.known() == Some(Reason::OtherDestination)
+            reason.severity() == Severity::Note || reason.known() == Some(Reason::OtherDestination)
         })
     }
 

@@ -84,7 +84,6 @@ fn notes_and_doubts_name_the_call_that_takes_the_car_on() {
             json!({ "headline": { "kind": "KIND_RECORDED_BY_AUTHORITY", "waivers": [{}] } }),
             "note WAIVERS",
         ),
-        (headline("KIND_TEST"), "doubt TEST_CERTIFICATE"),
         (
             headline("KIND_EXPORTERS_STATEMENT"),
             "doubt EXPORTERS_STATEMENT",
@@ -152,8 +151,8 @@ fn other_facts_decide_alike_on_both_sides() {
             "unsettled THEFT_NOT_CHECKED > VerifyCertificate",
         ),
         (
-            json!({ "verdict": "VERDICT_COULD_NOT_CHECK", "findings": ["test_not_checked"] }),
-            "unsettled TEST_NOT_CHECKED > VerifyCertificate",
+            warning("DATA_LOST"),
+            "unsettled DATA_LOST > VerifyCertificate",
         ),
         (warning("MISSES_LAST_DAY"), "unsettled MISSES_LAST_DAY"),
         (warning("BANNED_AFTER_USE"), "stop BANNED_AFTER_USE"),
@@ -170,7 +169,7 @@ fn other_facts_decide_alike_on_both_sides() {
             "stop VIN_MISTYPED > VerifyCertificate",
         ),
         (
-            json!({ "verdict": "VERDICT_UNKNOWN_ISSUER", "findings": ["test_certificate"] }),
+            json!({ "headline": { "kind": "KIND_TEST" } }),
             "stop TEST_REFUSED",
         ),
         (verdict("RESERVED"), "stop RESERVED"),
@@ -294,6 +293,7 @@ fn check_needs_no_comparison_for_its_next_call_and_names_the_exit() {
             side: Side::Export,
             verdict,
             headline: Some(HeadlineKind::RecordedByAuthority),
+            accepts_test: false,
             car: CarMatch::Unconfirmed,
             issuer: IssuerReach::Answered,
             progress,
@@ -331,7 +331,7 @@ fn ship_has_the_reasons_of_its_lines_and_of_its_manifest() {
             &none,
             Some(Reason::Findings),
             "doubt FINDINGS",
-            true,
+            false,
         ),
         (
             Side::Export,
@@ -453,6 +453,7 @@ fn device_without_the_issuer_decides_as_the_table_says() {
                 .unwrap_or_default(),
             headline: (text("signed") != "no")
                 .then(|| HeadlineKind::without_issuer(text("signed") == "flagged")),
+            accepts_test: false,
             car: match text("car") {
                 "same" => CarMatch::Same,
                 "other" | "mistyped" => CarMatch::Other,

@@ -34,6 +34,8 @@ pub enum CommandError {
     Unreachable(String),
     /// The command completed without an answer; all output is already printed.
     Inconclusive,
+    /// The command completed with a doubt that a person must check; all output is already printed.
+    Doubtful,
 }
 
 impl CommandError {
@@ -85,6 +87,7 @@ pub fn to_exit_code(result: Result<(), CommandError>) -> ExitCode {
             ExitCode::from(3)
         }
         Err(CommandError::Inconclusive) => ExitCode::from(4),
+        Err(CommandError::Doubtful) => ExitCode::from(5),
     }
 }
 

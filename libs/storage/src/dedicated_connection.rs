@@ -1,13 +1,12 @@
 //! A dedicated connection to a store's database, for writers and readers that serve many callers.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
 
 use sqlx::Connection as _;
 use sqlx_postgres::PgConnectOptions;
 
 use crate::database::close;
-use crate::primary::configure_session;
+use crate::primary::connect_single;
 use crate::{Database, On};
 
 /// The store's pool and, if possible, one dedicated connection to the same database.
@@ -109,21 +108,7 @@ pub(crate) fn single_connection_pool(database: &Database) -> Option<Database> {
             // Here rows are found only by their keys. For a table that it has not analysed yet, as during a first import,
             // PostgreSQL would choose to read the whole table.
             const BY_INDEX: &str = "set enable_seqscan = off";
-            let options = pool
-                .options()
-                .clone()
-                .max_connections(1)
-                // Nobody else uses this connection, so a longer wait means that the host is silent.
-                .acquire_timeout(Duration::from_secs(2))
-                .after_connect(|connection, _| {
-                    Box::pin(async {
-                        configure_session(connection).await?;
-                        sqlx::query(BY_INDEX).execute(connection).await.map(drop)
-                    })
-                });
-
-            let connect = pool.connect_options().as_ref().clone();
-            Some(On::Postgres(options.connect_lazy_with(connect)))
+            Some(On::Postgres(connect_single(pool, BY_INDEX)))
         }
     }
 }
@@ -139,6 +124,23 @@ mod tests {
             panic!("the store's pool is one of PostgreSQL");
         };
         pool.connect_options()
+    }
+
+    #[tokio::test]
+    #[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
+    async fn dedicated_connection_refuses_a_host_that_takes_no_writes() {
+        let url = tongguan_testkit::databases::postgres_database().await;
+        let options: PgConnectOptions = url.parse().unwrap();
+        let like_standby = options.options([("default_transaction_read_only", "on")]);
+        let shared_pool = On::Postgres(PgPool::connect_lazy_with(like_standby));
+
+        let dedicated = DedicatedConnection::new(&shared_pool).database();
+
+        let read = crate::execute!(&dedicated, |pool| sqlx::query("select 1").execute(pool));
+        assert!(
+            matches!(read, Err(crate::Error::Unavailable(_))),
+            "{read:?}"
+        );
     }
 
     #[tokio::test]

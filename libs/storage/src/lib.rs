@@ -50,6 +50,7 @@ pub mod process_mark;
 mod query_builder;
 mod reader;
 pub mod records;
+mod replica_check;
 mod savepoint;
 pub mod seal;
 pub mod secret;

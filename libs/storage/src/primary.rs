@@ -11,11 +11,12 @@ use std::time::{Duration, Instant};
 
 use futures::future::{OptionFuture, join, select_all, select_ok};
 use sqlx::pool::PoolConnectionMetadata;
-use sqlx::{ConnectOptions, Connection as _, Executor as _, Row as _, Transaction};
+use sqlx::{ConnectOptions, Connection as _, Executor as _, Transaction};
 use sqlx_postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx_postgres::{PgConnection, PgPool, Postgres};
 
 use crate::postgres_url::{names_certificate, parse_hosts, with_current_certificates};
+use crate::replica_check::ReplicaCheck;
 use crate::statement_timeout::{is_statement_timeout, notify_host_switch};
 use crate::{Config, Error, Result, with_statement_timeout};
 
@@ -31,8 +32,6 @@ const RELEASE_CHECK_INTERVAL: Duration = Duration::from_millis(250);
 const MAX_UNCHECKED_IDLE_TIME: Duration = Duration::from_millis(100);
 /// Timeout of that ping. It leaves the caller time to open another connection.
 const IDLE_PING_TIMEOUT: Duration = Duration::from_millis(1_500);
-/// How long the pool keeps its connections after one of them has led to a standby.
-const STANDBY_RETRY_DELAY: Duration = Duration::from_secs(1);
 /// Timeout for finding out why there is no connection, because the caller has already waited for the pool.
 const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -53,25 +52,10 @@ pub(crate) async fn connect(config: &Config) -> Result<PgPool> {
         })
         .collect();
 
-    // After a failover or a silent host, the pool is reset: the hooks below then discard every connection opened before.
     let last_reset = LastPoolReset::default();
-    let when_new = last_reset.clone();
-    let before_use = last_reset.clone();
-    let after_use = last_reset.clone();
-    let options = PgPoolOptions::new()
+    let options = build_pool_options(&hosts, &last_reset, None)
         .max_connections(config.max_connections)
-        .acquire_timeout(Duration::from_secs(3))
-        .test_before_acquire(false)
-        .after_connect(move |connection, _| {
-            Box::pin(prepare_connection(connection, when_new.clone()))
-        })
-        .before_acquire(move |connection, metadata| {
-            Box::pin(check_usable(connection, metadata, before_use.clone()))
-        })
-        .after_release(move |connection, metadata| {
-            let last_reset = after_use.clone();
-            Box::pin(async move { check_reusable(connection, metadata.age, &last_reset).await })
-        });
+        .acquire_timeout(Duration::from_secs(3));
 
     let (host, primary) = if let [host] = hosts.as_slice() {
         (host.clone(), None)
@@ -92,6 +76,51 @@ pub(crate) async fn connect(config: &Config) -> Result<PgPool> {
     Ok(pool)
 }
 
+/// Opens a pool of one connection to the current host of another pool. `setting` is a further
+/// statement for each of its sessions.
+pub(crate) fn connect_single(shared_pool: &PgPool, setting: &'static str) -> PgPool {
+    let host = shared_pool.connect_options().as_ref().clone();
+
+    build_pool_options(
+        std::slice::from_ref(&host),
+        &LastPoolReset::default(),
+        Some(setting),
+    )
+    .max_connections(1)
+    // Nobody else uses this connection, so a longer wait means that the host is silent.
+    .acquire_timeout(Duration::from_secs(2))
+    .connect_lazy_with(host)
+}
+
+/// The hooks of every pool. After a failover or a silent host, the pool is reset: the hooks then
+/// discard every connection that was opened before.
+fn build_pool_options(
+    hosts: &[PgConnectOptions],
+    last_reset: &LastPoolReset,
+    setting: Option<&'static str>,
+) -> PgPoolOptions {
+    let when_new = Arc::new(ReplicaCheck::new(hosts));
+    let before_use = (Arc::clone(&when_new), last_reset.clone());
+    let after_use = last_reset.clone();
+
+    PgPoolOptions::new()
+        .test_before_acquire(false)
+        .after_connect(move |connection, _| {
+            let replicas = Arc::clone(&when_new);
+            Box::pin(async move { prepare_connection(connection, &replicas, setting).await })
+        })
+        .before_acquire(move |connection, metadata| {
+            let (replicas, last_reset) = before_use.clone();
+            Box::pin(
+                async move { Ok(is_usable(connection, metadata, &replicas, &last_reset).await) },
+            )
+        })
+        .after_release(move |connection, metadata| {
+            let last_reset = after_use.clone();
+            Box::pin(async move { check_reusable(connection, metadata.age, &last_reset).await })
+        })
+}
+
 /// Runs a task in the background until the pool is closed.
 #[expect(
     clippy::disallowed_methods,
@@ -102,95 +131,70 @@ fn run_until_closed(pool: &PgPool, task: impl Future<Output = ()> + Send + 'stat
     tokio::spawn(async move { closed.do_until(task).await });
 }
 
-/// Time when the pool last dropped all its connections, because it switched to another host, a host
-/// no longer answered, or its address led to a standby.
+/// Time when the pool last dropped all its connections, because it switched to another host, or a
+/// host no longer answered.
 #[derive(Clone, Default)]
-struct LastPoolReset(Arc<Mutex<ResetTimes>>);
-
-#[derive(Default)]
-struct ResetTimes {
-    last_reset: Option<Instant>,
-    standby_found_at: Option<Instant>,
-}
+struct LastPoolReset(Arc<Mutex<Option<Instant>>>);
 
 impl LastPoolReset {
-    fn lock(&self) -> MutexGuard<'_, ResetTimes> {
+    fn lock(&self) -> MutexGuard<'_, Option<Instant>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Notes a reset now, so that the pool discards all connections that are open.
     fn record(&self) {
-        self.lock().last_reset = Some(Instant::now());
-    }
-
-    /// Plans a reset in a moment. The connection is not refused, because a backup may read a standby.
-    fn record_standby(&self) {
-        self.lock().standby_found_at = Some(Instant::now());
+        *self.lock() = Some(Instant::now());
     }
 
     /// True if a connection of this age was opened after the last reset.
     fn precedes_connection(&self, connection_age: Duration) -> bool {
-        let mut times = self.lock();
-        if times
-            .standby_found_at
-            .take_if(|found_at| found_at.elapsed() > STANDBY_RETRY_DELAY)
-            .is_some()
-        {
-            times.last_reset = Some(Instant::now());
-        }
-        times
-            .last_reset
+        self.lock()
             .is_none_or(|reset| connection_age <= reset.elapsed())
     }
 }
 
-/// Configures a new connection. In a managed failover, the one address can lead to a standby for
-/// some seconds, and a connection stays where it went.
+/// Configures a new connection, or refuses it. In a managed failover, the one address can lead to a
+/// standby for some seconds, and a connection stays where it went.
 async fn prepare_connection(
     connection: &mut PgConnection,
-    last_reset: LastPoolReset,
+    replicas: &ReplicaCheck,
+    setting: Option<&'static str>,
 ) -> sqlx::Result<()> {
     OPENED_CONNECTIONS.fetch_add(1, Ordering::SeqCst);
-    configure_session(connection).await?;
-
-    // Not prepared, so that a pooler which loses prepared statements is named by its own check.
-    match connection.fetch_one("show transaction_read_only").await {
-        Ok(row)
-            if row
-                .try_get(0)
-                .is_ok_and(|read_only: &str| read_only == "on") =>
-        {
-            last_reset.record_standby();
-        }
-        Ok(_) | Err(sqlx::Error::Database(_)) => {}
-        Err(lost) => return Err(lost),
-    }
-    Ok(())
+    configure_session(connection, setting).await?;
+    replicas.check_new_connection(connection).await
 }
 
-/// Checks a connection that leaves the pool; with anything but `Ok(true)`, the pool takes another.
-async fn check_usable(
+/// Checks a connection that leaves the pool. If it is not usable, the pool takes another.
+async fn is_usable(
     connection: &mut PgConnection,
     metadata: PoolConnectionMetadata,
-    last_reset: LastPoolReset,
-) -> sqlx::Result<bool> {
-    if !last_reset.precedes_connection(metadata.age) {
-        return Ok(false);
+    replicas: &ReplicaCheck,
+    last_reset: &LastPoolReset,
+) -> bool {
+    if !last_reset.precedes_connection(metadata.age)
+        || replicas.ensure_reads_were_never_split().is_err()
+    {
+        return false;
     }
     if metadata.idle_for < MAX_UNCHECKED_IDLE_TIME {
-        return Ok(true);
+        return true;
     }
 
-    let Ok(pinged) = tokio::time::timeout(IDLE_PING_TIMEOUT, connection.ping()).await else {
+    let reading = tokio::time::timeout(IDLE_PING_TIMEOUT, replicas.check_one_read(connection));
+    let Ok(read) = reading.await else {
         // The other idle connections lead the same way.
         last_reset.record();
-        return Ok(false);
+        return false;
     };
-    Ok(pinged.is_ok())
+    read.is_ok()
 }
 
 /// Applies the settings of each session. A database that only resembles PostgreSQL may not know them.
-pub(crate) async fn configure_session(connection: &mut PgConnection) -> sqlx::Result<()> {
+async fn configure_session(
+    connection: &mut PgConnection,
+    further_setting: Option<&'static str>,
+) -> sqlx::Result<()> {
     const SETTINGS: [&str; 3] = [
         // Our statements are short, but compiling one takes half a second. PostgreSQL would do that even for a few rows, if it
         // has no statistics of a new table yet.
@@ -202,7 +206,7 @@ pub(crate) async fn configure_session(connection: &mut PgConnection) -> sqlx::Re
         "set client_connection_check_interval = '5s'; set idle_session_timeout = 0",
     ];
 
-    for setting in SETTINGS {
+    for setting in SETTINGS.into_iter().chain(further_setting) {
         match connection.execute(setting).await {
             // A server that refuses a setting is still usable. Only a broken connection is an error.
             Ok(_) | Err(sqlx::Error::Database(_)) => {}
@@ -289,9 +293,15 @@ where
 /// pool whose connections are all in use.
 pub(crate) async fn diagnose_pool_timeout(pool: &PgPool) -> Error {
     let host = pool.connect_options();
-    let cause = match tokio::time::timeout(DIAGNOSIS_TIMEOUT, host.connect()).await {
+    let replicas = ReplicaCheck::new(std::slice::from_ref(&host));
+    let connecting = async {
+        let mut connection = host.connect().await?;
+        replicas.check_new_connection(&mut connection).await
+    };
+
+    let cause = match tokio::time::timeout(DIAGNOSIS_TIMEOUT, connecting).await {
         // A new connection works, so the host is fine and the pool was only busy.
-        Ok(Ok(_free)) => return Error::Unavailable(sqlx::Error::PoolTimedOut),
+        Ok(Ok(())) => return Error::Unavailable(sqlx::Error::PoolTimedOut),
         Ok(Err(sqlx::Error::Io(error))) => error.to_string(),
         Ok(Err(error)) => error.to_string(),
         Err(_) => "no answer".to_owned(),

@@ -171,14 +171,6 @@ pub enum Error {
         /// All problems found.
         problems: Vec<String>,
     },
-    /// The case changed since it was read.
-    #[error("the case has changed: its etag is now {now}, not {requested}")]
-    EtagMismatch {
-        /// The etag in the request.
-        requested: String,
-        /// The current etag.
-        now: String,
-    },
     /// Another call changed a record since it was read.
     #[error("another call has changed {record}: read it again, then repeat the call")]
     ChangedMeanwhile {
@@ -393,7 +385,7 @@ pub enum Error {
         "this installation is a restored copy, and its original may still use the same certificates and invoice numbers: once the original is stopped, run `tongguan restore --original-is-stopped`"
     )]
     RestoredCopy,
-    /// The database went back in time, and the operator has not acknowledged that yet.
+    /// This database or that of a peer went back in time, and the operator has not acknowledged that yet.
     #[error(
         "the issuer has lost data, and vouches for no certificate until its operator has entered them again: `tongguan doctor` says what to do"
     )]

@@ -10,7 +10,6 @@ pub const STEPS: &[&str] = &[
     "packs",
     "leave",
     "change",
-    "file",
     "claim",
     "settle",
     "create",

@@ -10,7 +10,6 @@ use futures::Stream;
 use tongguan_access::caller;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_clearance_server::ExportClearance;
-use tongguan_api::common::v1::Operation;
 use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tonic::{Request, Response, Status};
 
@@ -172,13 +171,6 @@ methods! {
         };
         reconcile_documents(pb::ReconcileDocumentsRequest) of Case(case_id) -> pb::Reconciliation =>
             services.cases.reconcile_case(caller, decode_id("case_id", &request.case_id)?).await?;
-        submit_case(pb::SubmitCaseRequest) -> Operation =>
-            cases::wire::encode_operation(&services.cases.submit_case(caller, cases::wire::decode_submit_case(request)?).await?);
-        batch_file_cases(pb::BatchFileCasesRequest) -> pb::BatchFileCasesResponse => {
-            let (request_id, exporter, filings) = cases::wire::decode_file_cases(request)?;
-            let (vins, filings): (Vec<String>, Vec<_>) = filings.into_iter().unzip();
-            cases::wire::encode_filing_results(vins, services.cases.file_cases(caller, &request_id, exporter, filings).await?)
-        };
         get_case(pb::GetCaseRequest) of Case(case_id) -> pb::Case => {
             let mut case = services.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
             let Disclosure { findings, readings } = if request.with_findings {

@@ -13,7 +13,7 @@ pub struct Config {
     pub session_key: String,
     /// Identity provider for the sign-in.
     pub openid: OpenId,
-    /// True if each page says that its data are invented. The demo sets it.
+    /// True if each page says that its data are invented, and the border accepts test certificates. The demo sets it.
     #[serde(skip)]
     pub is_demo: bool,
 }

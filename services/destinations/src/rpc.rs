@@ -189,7 +189,10 @@ impl DestinationRules for GrpcHandlers {
             None
         };
 
+        let has_lost_data = request.count_publications && self.service.has_lost_data().await?;
+
         Ok(Response::new(pb::ListMarketsResponse {
+            has_lost_data,
             confirmed_publications,
             without_rules: without_rules
                 .iter()

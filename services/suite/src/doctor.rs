@@ -167,6 +167,12 @@ async fn check_role(
                 error.to_string(),
             ));
         }
+        if settings.clearance.service.simulated {
+            findings.push(Finding::notice(
+                text!(language, "cli-doctor-issuer"),
+                text!(language, "cli-doctor-simulated-issuer"),
+            ));
+        }
         findings.extend(check_restored_copy(settings, language).await);
         findings.extend(check_certificate_keys(settings, language).await);
         findings.extend(keys::check_document_key(settings, language));

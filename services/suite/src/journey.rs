@@ -16,6 +16,7 @@ use serde::Serialize;
 use tongguan_access::{Grant, Role as Actor};
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::{CaseState, export_papers_server, export_trade_server};
+use tongguan_api::common::v1::Problem;
 use tongguan_certificate::Report;
 use tongguan_rpc::Channel;
 use tongguan_vocabulary::stored_text::join_refused_field;
@@ -328,6 +329,20 @@ impl Refusal {
     /// True if a document or its file was refused.
     pub(crate) fn concerns_document(&self) -> bool {
         matches!(self.step, "AttachDocument" | "UploadDocumentFile")
+    }
+
+    /// The refusal of one car in a call about many.
+    fn from_problem(rpc_name: &'static str, problem: Problem) -> Self {
+        let violations = problem.field_violations.iter();
+        Self {
+            step: rpc_name,
+            code: format!("{:?}", tonic::Code::from(problem.code)),
+            reason: tongguan_rpc::reason_name(problem.reason()).to_owned(),
+            fields: violations
+                .map(|violation| join_refused_field(&violation.field, &violation.description))
+                .collect(),
+            message: problem.message,
+        }
     }
 
     fn from_status(rpc_name: &'static str, status: &Status) -> Self {

@@ -1,4 +1,5 @@
-//! The pool heals after its address has led to a standby, and after its idle connections were closed.
+//! No connection reads a standby. The pool heals after its address has led to one, and after its idle
+//! connections were closed.
 
 use tongguan_storage::{Config, Error, connect, execute, on, ping, sqlx};
 
@@ -31,8 +32,9 @@ async fn pool_leaves_a_standby_and_replaces_closed_connections() {
     };
 
     address.forward_to(standby.host().parse().ok());
-    assert_eq!(read().await.unwrap(), 1, "a backup may read a standby");
-    assert!(matches!(ping(&database).await, Err(Error::Unavailable(_))));
+    let (read_of_standby, readiness) = tokio::join!(read(), ping(&database));
+    assert!(matches!(read_of_standby, Err(Error::Unavailable(_))));
+    assert!(format!("{readiness:?}").contains("the host is a standby"));
     address.forward_to(primary.host().parse().ok());
     wait_until(async || execute!(&database, |pool| sqlx::query(WRITE).execute(pool)).is_ok()).await;
 
@@ -40,6 +42,23 @@ async fn pool_leaves_a_standby_and_replaces_closed_connections() {
     primary.execute("select pg_sleep(0.2)").await;
     primary.execute(CLOSE).await;
     assert_eq!(read().await.unwrap(), 1);
+
+    // This function answers as a standby does, behind a proxy that sends it only the reads.
+    let url = primary.create_schema("split", &primary.host()).await;
+    primary
+        .execute(
+            "create function split.current_setting(text) returns text language sql return 'on'",
+        )
+        .await;
+    let behind_proxy = Config {
+        url: format!("{url},pg_catalog"),
+        ..Config::default()
+    };
+    let readiness = ping(&connect(&behind_proxy).await.unwrap()).await;
+    assert!(
+        format!("{readiness:?}").contains("sends reads to a standby"),
+        "{readiness:?}"
+    );
 
     drop((primary, standby));
     std::fs::remove_dir_all(folder).unwrap();

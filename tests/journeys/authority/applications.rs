@@ -339,9 +339,7 @@ async fn returned_car_takes_a_scan_and_its_next_application_shows_the_return() {
         .await;
     assert_eq!(attached["results"][0]["problem"], Value::Null);
     let case = format!("/v1/cases/{case_id}");
-    platform
-        .post(EXPORTER, &format!("{case}:submit"), json!({}))
-        .await;
+    platform.submit_car(EXPORTER, &case_id).await;
     platform.wait_for_decision(EXPORTER, &case).await;
     let formed = platform
         .post(

@@ -49,7 +49,7 @@ pub(super) const ACTIONS: [(Action, &[&str]); 19] = [
     (Action::SwitchToPaperReport, &["BatchAttachScans"]),
     (Action::AttachBlankLetter, &["UploadDocumentFile"]),
     (Action::AttachContractAsLetter, &["AttachDocument"]),
-    (Action::RetypeFacts, &["SubmitCase", "BatchUpdateCars"]),
+    (Action::RetypeFacts, &["BatchUpdateCars", "BatchSubmitCars"]),
     (Action::OpenNewCase, &["WithdrawCase", "OpenCase"]),
     (
         Action::MoveToOtherContract,

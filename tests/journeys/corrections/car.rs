@@ -284,11 +284,11 @@ impl<'a> Car<'a> {
     /// Supplies the evidence, and submits the case. Returns it once it is decided.
     pub(crate) async fn submit(&mut self) -> Value {
         self.supply_evidence().await;
-        self.post(
-            &self.case_path(":submit"),
-            json!({ "trip": self.data["trip"], "declaredFacts": self.facts }),
-        )
-        .await;
+        let update =
+            json!({ "caseId": self.case_id, "trip": self.data["trip"], "facts": self.facts });
+        self.post("/v1/cars:batchUpdate", json!({ "cars": [update] }))
+            .await;
+        self.platform.submit_car(self.exporter, &self.case_id).await;
         self.platform
             .wait_for_decision(self.exporter, &self.case_path(""))
             .await

@@ -49,15 +49,15 @@ const EXEMPT: [(&str, &[&str]); 14] = [
     ),
     (
         "it opens a further case of the same VIN, as OpenCase and BatchMoveCars do",
-        &["BatchFileCases", "BatchAddCars", "ReplaceCompanyCode"],
+        &["BatchAddCars", "ReplaceCompanyCode"],
     ),
     (
         "it replaces a document as BatchAttachScans does",
         &["AttachPaperScan"],
     ),
     (
-        "it submits as SubmitCase does, or changes only what the next judgement reads about the company or the sale",
-        &["BatchSubmitCars", "SaveCompany", "UpdateContract"],
+        "it changes only what the next judgement reads about the company or the sale",
+        &["SaveCompany", "UpdateContract"],
     ),
     (
         "it changes the licence application, and the car is judged again before its certificate",

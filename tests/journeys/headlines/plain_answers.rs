@@ -201,9 +201,9 @@ async fn customs_system_is_led_from_call_to_call() {
     assert_eq!(by_colour["carMatches"], true);
     assert_eq!(by_colour["carIdentity"], "CAR_IDENTITY_UNCONFIRMED");
     assert_eq!(by_colour["car"]["vin"], seen["vin"]);
-    let test = verify(CUSTOMS, json!({ "refuseTest": true })).await;
+    let test = verify(CUSTOMS, json!({ "acceptTest": false })).await;
     assert!(
-        test["genuine"] == true && text(&test["advice"]).contains("refuse_test"),
+        test["genuine"] == true && text(&test["advice"]).contains("accept_test"),
         "{test}"
     );
     assert_eq!(

@@ -1,7 +1,7 @@
-//! Each car keeps the sums of the newest release that priced it. `tests/released/cost_sheets.py` recorded them.
+//! Each car keeps the sums of the last release. `tests/released/cost_sheets.py` recorded them.
 
 use serde::Deserialize;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use tongguan::Settings;
 
 use super::{Caller, UpgradedSuite};
@@ -16,20 +16,8 @@ struct Recording {
 #[derive(Deserialize)]
 struct RecordedSheet {
     rows: Vec<String>,
-    /// The sums of each car by release, the oldest first.
-    sums: Map<String, Value>,
-    /// A release whose sums were wrong, because it added the rates of several bodies.
-    counted_twice_by: Option<String>,
-}
-
-impl RecordedSheet {
-    fn find_promised_sums(&self, car_index: usize) -> Option<&str> {
-        self.sums
-            .iter()
-            .rev()
-            .filter(|(release, _)| Some(*release) != self.counted_twice_by.as_ref())
-            .find_map(|(_, sums)| sums[car_index].as_str())
-    }
+    /// The sums of each car; `None` if it got no price to the door.
+    sums: Vec<Option<String>>,
 }
 
 fn format_sums(price: &Value) -> Option<String> {
@@ -39,7 +27,7 @@ fn format_sums(price: &Value) -> Option<String> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn car_keeps_the_sums_of_the_newest_release_that_priced_it() {
+async fn car_keeps_the_sums_of_the_last_release() {
     let recording: Recording =
         serde_json::from_str(include_str!("../../released/cost-sheets.json")).unwrap();
     let folder = TempFolder::fresh();
@@ -52,18 +40,14 @@ async fn car_keeps_the_sums_of_the_newest_release_that_priced_it() {
 
     for sheet in &recording.sheets {
         let text = sheet.rows.join("\n");
-        assert!(sheet.find_promised_sums(0).is_some(), "{text}");
+        assert_eq!(sheet.sums.len(), recording.cars.len(), "{text}");
 
-        for (index, car) in recording.cars.iter().enumerate() {
+        for (car, recorded_sums) in recording.cars.iter().zip(&sheet.sums) {
             let request = json!({ "facts": car, "markets": ["AE"], "costs": { "text": text } });
             let response = suite.post(&seller, "/v1/charges:estimate", request).await;
 
             let sums = format_sums(&response["estimates"][0]["price"]);
-            assert_eq!(
-                sums.as_deref(),
-                sheet.find_promised_sums(index),
-                "{text}\n{car}"
-            );
+            assert_eq!(&sums, recorded_sums, "{text}\n{car}");
         }
     }
     suite.stop().await;

@@ -13,12 +13,11 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 46] = [
+const ELSEWHERE: [&str; 45] = [
     "ReadDocumentPage",
     "MatchScans",
     "ListUnusedFiles",
     "OpenCase",
-    "BatchFileCases",
     "SaveCompany",
     "CreateContract",
     "ProposeCommodityCodes",
@@ -239,7 +238,6 @@ fn preparing_rows(records: &Records, vin: &str) -> Vec<Row> {
             format!("{case}:confirmMandate"),
             &json!({ "documentId": records.mandate_id }),
         ),
-        holder("SubmitCase", format!("{case}:submit"), &json!({})),
         holder("WithdrawCase", format!("{case}:withdraw"), &reason),
         holder(
             "CreateLicenceBatch",

@@ -136,9 +136,7 @@ async fn mandate_with_which_an_agent_opens_a_case_holds_only_for_that_case_until
         "MANDATE_MISSING"
     );
 
-    platform
-        .post(EXPORTER, &format!("/v1/cases/{case_id}:submit"), json!({}))
-        .await;
+    platform.submit_car(EXPORTER, case_id).await;
 
     assert_eq!(platform.try_changing_vehicle(AGENT, VIN).await, "");
     platform.stop().await;
@@ -206,9 +204,7 @@ async fn assert_rivals_case_neither_shows_nor_blocks_second_car(mut platform: Pl
         .post(RIVAL, "/v1/cases", platform.case_request(VIN, RIVAL_CODE))
         .await;
     platform.case_id = text(&case["caseId"]).to_owned();
-    platform
-        .post(RIVAL, &platform.case_path(":submit"), json!({}))
-        .await;
+    platform.submit_car(RIVAL, &platform.case_id).await;
 
     let decided = platform
         .wait_for(RIVAL, &platform.case_path(""), |case| {

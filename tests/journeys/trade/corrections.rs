@@ -136,7 +136,7 @@ async fn vin_corrected_after_a_submission_keeps_its_title(settings: Settings) {
     let car = office.post(&path, json!({ "vin": vin_of(&right) })).await;
     let id = text(&car["caseId"]);
     office
-        .post(&format!("/v1/cases/{id}:submit"), json!({}))
+        .post("/v1/cars:batchSubmit", json!({ "caseIds": [id] }))
         .await;
 
     office

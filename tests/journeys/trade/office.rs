@@ -212,6 +212,7 @@ impl Office {
     }
 
     pub(super) async fn post_as(&self, party: Party, path: &str, body: Value) -> Value {
+        let body = crate::platform::accept_test_by_default(path, body);
         if let Some(repeater) = &self.repeater {
             return Box::pin(repeater.send_twice(self, party, path, &body)).await;
         }

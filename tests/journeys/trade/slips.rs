@@ -295,10 +295,13 @@ async fn amendment_states_the_price_of_a_case_without_a_contract(settings: Setti
             .post(&format!("/v1/cases/{id}/documents"), request)
             .await;
     }
-    let mut submission = json!({ "trip": car["trip"], "declaredFacts": car["facts"] });
-    submission["declaredFacts"]["vehicle.emission_standard.euro"] = json!("euro.5");
+    let mut update = json!({ "caseId": id, "trip": car["trip"], "facts": car["facts"] });
+    update["facts"]["vehicle.emission_standard.euro"] = json!("euro.5");
     office
-        .post(&format!("/v1/cases/{id}:submit"), submission)
+        .post("/v1/cars:batchUpdate", json!({ "cars": [update] }))
+        .await;
+    office
+        .post("/v1/cars:batchSubmit", json!({ "caseIds": [id] }))
         .await;
     office.wait_for(&id, "caseState", "CASE_STATE_READY").await;
     let formed = office

@@ -129,9 +129,8 @@ async fn licence_that_was_issued_in_time_is_entered_after_the_report_grew_too_ol
         .wait_for(&in_time, "caseState", "CASE_STATE_CERTIFIED")
         .await;
 
-    // A program that knows only cases submits the other car again.
     office
-        .post(&format!("/v1/cases/{late}:submit"), json!({}))
+        .post("/v1/cars:batchSubmit", json!({ "caseIds": [late] }))
         .await;
     office
         .wait_for(&late, "caseState", "CASE_STATE_NEEDS_INFORMATION")
@@ -245,13 +244,29 @@ async fn new_submission_forgets_a_planned_day_that_has_passed(settings: Settings
     office
         .post("/v1/company:save", json!({ "company": company }))
         .await;
+    // Only a case without a contract can plan the day of its application.
+    let mut case = office.get(&format!("/v1/cases/{id}")).await;
+    let reason = json!({ "reason": "it is sold without a contract" });
+    office
+        .post(&format!("/v1/cases/{id}:withdraw"), reason)
+        .await;
+    let opening = json!({
+        "vin": case["vin"], "destination": case["destination"], "exporter": case["exporter"],
+        "declaredFacts": case["declaredFacts"],
+    });
+    let id = text(&office.post("/v1/cases", opening).await["caseId"]);
+    for document in case["documents"].as_array().unwrap() {
+        let path = format!("/v1/cases/{id}/documents");
+        office.post(&path, json!({ "document": document })).await;
+    }
+    case["trip"]["applicationDate"] = today();
+    let update = json!({ "cars": [{ "caseId": id, "trip": case["trip"] }] });
+    office.post("/v1/cars:batchUpdate", update).await;
     office.submit_and_batch(&id).await;
-    let mut trip = office.get(&format!("/v1/cases/{id}")).await["trip"].take();
-    trip["applicationDate"] = today();
 
     office.server.clock.advance(Duration::days(4));
     office
-        .post(&format!("/v1/cases/{id}:submit"), json!({ "trip": trip }))
+        .post("/v1/cars:batchSubmit", json!({ "caseIds": [id] }))
         .await;
 
     let car = office

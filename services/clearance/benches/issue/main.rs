@@ -90,20 +90,8 @@ async fn wait_for_count(db: &Database, count: &'static str) {
 async fn submit_cases(env: &TestEnv, db: &Database) -> Vec<String> {
     let mut client = env.client.clone();
     let mut cases = Vec::with_capacity(CARS);
-    for first in (0..CARS).step_by(200) {
-        let batch = pb::BatchFileCasesRequest {
-            request_id: String::new(),
-            ..filing::bulk_request(
-                (first..first + 200)
-                    .map(|car| filing::sample_filing(&vin(car)))
-                    .collect(),
-            )
-        };
-        let filed = client
-            .batch_file_cases(env.request_as(EXPORTER, batch))
-            .await;
-        let results = filed.unwrap().into_inner().results;
-        cases.extend(results.into_iter().map(|result| result.case_id));
+    for vin in (0..CARS).map(vin) {
+        cases.push(env.file_case(&vin, filing::documents_of(&vin)).await);
     }
     wait_for_count(db, DECIDED).await;
     let mut batches = Vec::with_capacity(CARS / LICENCE);

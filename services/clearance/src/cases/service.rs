@@ -1,6 +1,5 @@
-//! Use cases of a case: open, attach documents, reconcile, submit, withdraw and read.
+//! Use cases of a case: open, attach documents, reconcile, withdraw and read.
 
-pub(crate) mod bulk_filing;
 pub(crate) mod callers;
 mod compliance;
 pub(crate) mod document_files;
@@ -28,11 +27,9 @@ use tongguan_storage::StreamWatch;
 use tongguan_vocabulary::{Clock, Country, FieldFault, Ids, StreamCursor, Vin};
 use uuid::Uuid;
 
-use crate::cases::domain::State;
 use crate::cases::domain::case::{
     DeclaredFacts, Exporter, MAX_FACTS_OF_CAR, Trip, has_room_for_facts,
 };
-use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::reconcile::{Reconciliation, reconcile_sources};
 use crate::cases::domain::{Case, Document, DocumentKind, checks, facts};
 use crate::cases::store::events::EventRow;
@@ -73,14 +70,6 @@ pub(crate) struct NewCaseData {
     pub(crate) reference: String,
 }
 
-#[derive(Debug, Clone, Serialize)]
-pub(crate) struct SubmitCaseInput {
-    pub(crate) id: Uuid,
-    pub(crate) etag: String,
-    pub(crate) trip: Option<Trip>,
-    pub(crate) declared: DeclaredFacts,
-}
-
 /// The response that is stored to answer a repeated AttachDocument request: the document. Earlier versions stored the whole case.
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
@@ -95,15 +84,6 @@ impl AttachDocumentResponse {
             Self::Case(case) => case.documents.into_iter().next_back(),
             Self::Document(document) => *document,
         }
-    }
-}
-
-/// The case without documents and decision, which an operation does not contain.
-fn without_documents_and_decision(case: Case) -> Case {
-    Case {
-        documents: Vec::new(),
-        decision: None,
-        ..case
     }
 }
 
@@ -269,7 +249,7 @@ impl Cases {
         let to_response = |_| AttachDocumentResponse::Document(Box::new(Some(document.clone())));
         let response = self
             .store
-            .change_case_with_result(&idempotency, &context, id, "", &change, to_response)
+            .change_case_with_result(&idempotency, &context, id, &change, to_response)
             .await?;
 
         if is_mandate_affected {
@@ -327,65 +307,6 @@ impl Cases {
         reconciliation.unreachable = unreachable;
         redact_reconciliation(caller, &mut reconciliation);
         Ok(reconciliation)
-    }
-
-    /// Submits a case and wakes the worker. Returns the parts of the case that its operation contains.
-    pub(crate) async fn submit_case(
-        &self,
-        caller: &Caller,
-        (request_id, submission): (String, SubmitCaseInput),
-    ) -> Result<Case, Error> {
-        let context = self.callers.change_context(caller);
-        let idempotency =
-            self.callers
-                .idempotent_request(caller, "SubmitCase", &request_id, &submission);
-        let operation = self.ids.next();
-        let today = self.clock.today_in_china();
-
-        let submit = async |obstacle: Option<ChangeAfterDecision>| {
-            let change = |case: &mut Case| {
-                ensure_visible(caller, case)?;
-                ensure_exporter_of_record(caller, &case.exporter.code)?;
-
-                if let Some(trip) = &submission.trip {
-                    case.trip = trip.clone();
-                }
-                case.reopen_for_submission(obstacle.as_ref(), today)?;
-                case.submit(operation, context.at, today)?;
-                ensure_room_for_facts("declared_facts", &case.declared, &submission.declared)?;
-                case.declared.extend(submission.declared.clone());
-                Ok(AuditEvent::new("SUBMITTED"))
-            };
-            let (id, etag) = (submission.id, &submission.etag);
-            self.store
-                .change_case_with_result(
-                    &idempotency,
-                    &context,
-                    id,
-                    etag,
-                    &change,
-                    without_documents_and_decision,
-                )
-                .await
-        };
-
-        // Only a READY case is read beforehand, because few are submitted.
-        let case = match submit(None).await {
-            Err(Error::Illegal(refusal)) if refusal.state == State::Ready => {
-                let ready = self.get_case(caller, submission.id).await?;
-                let obstacle = self
-                    .judge
-                    .find_obstacle_to_application(&caller.tenant, &ready)
-                    .await?;
-                submit(Some(obstacle.ok_or(refusal)?)).await?
-            }
-            result => result?,
-        };
-        self.wake_worker.notify_one();
-        if case.mandate_history.is_opened_by_agent {
-            self.publish_mandates_now(&caller.tenant, case.id).await;
-        }
-        Ok(case)
     }
 
     /// Withdraws a case for its exporter. A case in a licence batch cannot be withdrawn.

@@ -42,19 +42,17 @@ pub(crate) mod write;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use tongguan_storage::{
-    Database, IdempotentRequest, Result, StorageFormat, Tx, build_query, chunks, on, push_list,
+    Database, IdempotentRequest, Result, StorageFormat, build_query, chunks, on, push_list,
 };
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 use uuid::Uuid;
 
 use super::domain::sale::CaseOutline;
 use crate::cases::domain::Case;
-use crate::cases::domain::case::FilingOutcome;
-use crate::cases::store::exports::ExportGate;
 use crate::error::Error;
 use case::{AuditEntry, TrackedCase, lock_case};
 use case_write::CaseWrite;
@@ -124,23 +122,6 @@ impl AuditEvent {
             ..self
         }
     }
-}
-
-/// A case that is opened and filed in one step, with both audit lines.
-pub(crate) struct NewCase {
-    pub(crate) tracked: TrackedCase,
-    pub(crate) lines: [AuditEntry; 2],
-}
-
-/// The result for one filed case, as stored for repeated requests.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(untagged)]
-pub(crate) enum FilingResult {
-    Filed(FilingOutcome),
-    /// Not filed: the vehicle left China, or another case holds a certificate for it.
-    Exported(Vin),
-    /// Not filed: the VIN has an open case, or an older version refused the case and stored no reason.
-    Refused,
 }
 
 /// Runs a transaction for a request that may be repeated: returns the stored answer, or runs the body and stores its result.
@@ -218,8 +199,9 @@ impl CaseStore {
             let mut tracked = TrackedCase::new(case.clone());
             let lines = [AuditEntry::new(case, AuditEvent::new("OPENED"))];
             let mut writes = vec![CaseWrite::new(&context.tenant, &mut tracked, &lines)];
-            self.insert_without_contract(tx, context, &mut writes)
-                .await?;
+            let outlines = vec![CaseOutline::of_new_case(case, None)];
+            let sales = sales::choose_sales(tx, &context.tenant, outlines).await?;
+            write::insert_cases(tx, self.format, context, &mut writes, &sales).await?;
             if writes.is_empty() {
                 return Err(Error::CaseOpen { vin: case.vin });
             }
@@ -227,71 +209,6 @@ impl CaseStore {
             follow::subscribe_tenant_to_peers(tx, &context.tenant).await?;
             tracked.case
         })
-    }
-
-    /// Stores several newly opened and submitted cases in one transaction, and returns one result per case, in order. A case is
-    /// not stored if its car was exported already or has an open case.
-    pub(crate) async fn file_cases(
-        &self,
-        idempotency: &IdempotentRequest,
-        context: &ChangeContext,
-        mut new_cases: Vec<NewCase>,
-    ) -> Result<Vec<FilingResult>, Error> {
-        answer_once!("file", self.db, idempotency, |tx| {
-            let vehicles: Vec<_> = new_cases
-                .iter()
-                .map(|new| (&context.tenant, new.tracked.case.vin))
-                .collect();
-            let is_exported = self
-                .check_already_exported(tx, &vehicles, ExportGate::Decision)
-                .await?;
-
-            let mut writes: Vec<CaseWrite<'_>> = new_cases
-                .iter_mut()
-                .zip(&is_exported)
-                .filter(|(_, has_left)| !**has_left)
-                .map(|(new, _)| CaseWrite::new(&context.tenant, &mut new.tracked, &new.lines))
-                .collect();
-            self.insert_without_contract(tx, context, &mut writes)
-                .await?;
-
-            // `writes` now holds only the cases that were inserted.
-            let filed_ids: BTreeSet<Uuid> =
-                writes.iter().map(|write| write.tracked.case.id).collect();
-            follow::subscribe_tenant_to_peers(tx, &context.tenant).await?;
-
-            new_cases
-                .iter()
-                .zip(is_exported)
-                .map(|(new, has_left)| {
-                    let case = &new.tracked.case;
-                    match case.operation {
-                        _ if has_left => FilingResult::Exported(case.vin),
-                        Some(operation) if filed_ids.contains(&case.id) => {
-                            FilingResult::Filed(FilingOutcome {
-                                case: case.id,
-                                operation,
-                            })
-                        }
-                        _ => FilingResult::Refused,
-                    }
-                })
-                .collect::<Vec<_>>()
-        })
-    }
-
-    async fn insert_without_contract(
-        &self,
-        tx: &mut Tx,
-        context: &ChangeContext,
-        writes: &mut Vec<CaseWrite<'_>>,
-    ) -> Result<()> {
-        let outlines = writes
-            .iter()
-            .map(|write| CaseOutline::of_new_case(&write.tracked.case, None))
-            .collect();
-        let sales = sales::choose_sales(tx, &context.tenant, outlines).await?;
-        write::insert_cases(tx, self.format, context, writes, &sales).await
     }
 
     /// Changes a case under a row lock, with one audit line and one event (I5).
@@ -302,7 +219,7 @@ impl CaseStore {
         id: Uuid,
         change: CaseChange<'_>,
     ) -> Result<Case, Error> {
-        self.change_case_with_result(idempotency, context, id, "", change, |case| case)
+        self.change_case_with_result(idempotency, context, id, change, |case| case)
             .await
     }
 
@@ -323,7 +240,6 @@ impl CaseStore {
         idempotency: &IdempotentRequest,
         context: &ChangeContext,
         id: Uuid,
-        etag: &str,
         change: CaseChange<'_>,
         to_result: impl Fn(Case) -> T + Send + Sync,
     ) -> Result<T, Error>
@@ -332,14 +248,6 @@ impl CaseStore {
     {
         answer_once!("change", self.db, idempotency, |tx| {
             let mut tracked = lock_case(tx, &context.tenant, id).await?;
-
-            let version = tracked.case.version.to_string();
-            if !etag.is_empty() && etag != version {
-                return Err(Error::EtagMismatch {
-                    requested: etag.to_owned(),
-                    now: version,
-                });
-            }
 
             let round = tracked.case.round;
             let event = change(&mut tracked.case)?;

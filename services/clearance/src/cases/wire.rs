@@ -14,10 +14,8 @@ mod timeline;
 pub(crate) use compliance::{decode_compliance_request, decode_exporter_code};
 pub(crate) use document_files::{decode_erasure, encode_file_list};
 pub(crate) use requests::{
-    decode_attach_document, decode_case_filter, decode_confirm_mandate, decode_file_cases,
-    decode_open_case, decode_revoke_mandate, decode_submit_case, decode_vins, decode_withdraw_case,
+    decode_attach_document, decode_case_filter, decode_confirm_mandate, decode_open_case,
+    decode_revoke_mandate, decode_vins, decode_withdraw_case,
 };
-pub(crate) use responses::{
-    encode_event, encode_filing_results, encode_operation, encode_state_chart,
-};
+pub(crate) use responses::{encode_event, encode_state_chart};
 pub(crate) use sources::encode_sources;

@@ -124,10 +124,12 @@ impl Knowledge {
         Box::pin(self.read_hold_and_losses()).await
     }
 
+    /// Fails while a loss of clearance or of a peer may hide a theft, a ban or a use.
     pub(crate) async fn ensure_not_held(&self) -> Result<(), Error> {
-        // The operator may have lifted the hold a moment ago.
-        if self.find_losses().await?.is_held && Box::pin(self.read_hold_and_losses()).await?.is_held
-        {
+        let holds = |losses: Losses| losses.is_held || losses.has_loss;
+
+        // The operator may have acknowledged the loss a moment ago.
+        if holds(self.find_losses().await?) && holds(Box::pin(self.read_hold_and_losses()).await?) {
             return Err(Error::HeldAfterLoss);
         }
         Ok(())

@@ -22,6 +22,7 @@ mod reservations;
 mod rivals;
 pub(crate) mod sources;
 pub(crate) mod standing;
+mod stops;
 mod taking_back;
 pub(crate) mod verified;
 
@@ -49,6 +50,7 @@ use crate::error::Error;
 use crate::licences::store::LicenceStore;
 use crate::peers::PeerClients;
 use requests::{ConsumeRequest, ReleaseRequest, ReserveRequest};
+use stops::refuse_move;
 
 /// Values read on the car, and the reason to accept a car that differs from its certificate.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -157,10 +159,14 @@ impl Certificates {
             movement,
             duration,
             input,
+            accepts_test,
         } = request;
 
         self.issuer.ensure_signing_not_blocked()?;
         let approval = self.approve_or_suspend(caller, id).await?;
+        let stops = self
+            .list_stops_of_move(caller, id, Some(&movement), accepts_test)
+            .await?;
 
         let context = self.callers.change_context(caller);
         let hashed_fields = (id, &movement, duration.whole_seconds());
@@ -186,7 +192,10 @@ impl Certificates {
         let reservation = mover.new_reservation(self.ids.next(), &movement, duration);
         let holder = reservation.holder.clone();
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            mover.reserve(issued, case, approval.as_ref(), reservation.clone(), &input)
+            let event =
+                mover.reserve(issued, case, approval.as_ref(), reservation.clone(), &input)?;
+            refuse_move(&stops)?;
+            Ok(event)
         };
 
         let result = self
@@ -219,10 +228,14 @@ impl Certificates {
             certificate_id: id,
             reservation_id: reservation,
             input,
+            accepts_test,
         } = request;
 
         self.issuer.ensure_signing_not_blocked()?;
         let approval = self.approve_or_suspend(caller, id).await?;
+        let stops = self
+            .list_stops_of_move(caller, id, None, accepts_test)
+            .await?;
 
         let context = self.callers.change_context(caller);
         let seen = &input.seen;
@@ -247,7 +260,9 @@ impl Certificates {
 
         let mover = self.mover(caller, context.at);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            mover.consume(issued, case, approval.as_ref(), reservation, &input)
+            let event = mover.consume(issued, case, approval.as_ref(), reservation, &input)?;
+            refuse_move(&stops)?;
+            Ok(event)
         };
 
         let result = self

@@ -13,7 +13,7 @@ use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_border::wire::{encode_comparisons, encode_decision, identify_car};
 use tongguan_border::{NextCall, decide_at_border};
-use tongguan_certificate::{Certificate, SeenOnCar, SignedCheckpoint, TrustBundle};
+use tongguan_certificate::{Certificate, SignedCheckpoint, TrustBundle};
 use tongguan_rpc::{Invalid, Violations, tag_trace, wire};
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
@@ -22,7 +22,7 @@ use crate::certificates::domain::certificate::{CertificateState, Reservation};
 use crate::certificates::issuer::SignedStatusList;
 use crate::certificates::service::check::CustomsCheckResult;
 use crate::certificates::service::requests::{
-    AmendRequest, ConsumeRequest, ReleaseRequest, ReserveRequest,
+    AmendRequest, CheckRequest, ConsumeRequest, ReleaseRequest, ReserveRequest,
 };
 use crate::certificates::service::{Certificates, CustomsInput};
 use crate::certificates::store::IssuedCertificate;
@@ -65,12 +65,16 @@ pub(crate) fn decode_traced_certificate_id(violations: &mut Violations, text: &s
 
 pub(crate) fn decode_check_request(
     message: pb::CheckCertificateRequest,
-) -> Result<(Uuid, SeenOnCar), Invalid> {
+) -> Result<CheckRequest, Invalid> {
     let mut violations = Violations::default();
     let id = decode_traced_certificate_id(&mut violations, &message.certificate_id);
     let seen = decode_observed_values(&mut violations, message.seen);
     violations.finish()?;
-    Ok((id, seen))
+    Ok(CheckRequest {
+        certificate_id: id,
+        seen,
+        accepts_test: message.accept_test,
+    })
 }
 
 pub(crate) fn decode_reserve_request(
@@ -100,6 +104,7 @@ pub(crate) fn decode_reserve_request(
 
     violations.finish()?;
     Ok(ReserveRequest {
+        accepts_test: message.accept_test,
         request_id,
         certificate_id,
         movement,
@@ -159,6 +164,7 @@ pub(crate) fn decode_consume_request(
     };
     violations.finish()?;
     Ok(ConsumeRequest {
+        accepts_test: message.accept_test,
         request_id,
         certificate_id: id,
         reservation_id: reservation,

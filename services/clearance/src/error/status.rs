@@ -52,10 +52,9 @@ impl Error {
             Self::MandateMissing { .. } => (Code::PermissionDenied, ErrorReason::MandateMissing),
             Self::NotAnAuthority => (Code::PermissionDenied, ErrorReason::NotAnAuthority),
             Self::PersonRequired => (Code::PermissionDenied, ErrorReason::SecondPersonRequired),
-            Self::EtagMismatch { .. }
-            | Self::ChangedMeanwhile { .. }
-            | Self::WriteConflict { .. }
-            | Self::Stale(_) => (Code::Aborted, ErrorReason::EtagMismatch),
+            Self::ChangedMeanwhile { .. } | Self::WriteConflict { .. } | Self::Stale(_) => {
+                (Code::Aborted, ErrorReason::EtagMismatch)
+            }
             Self::Illegal(_)
             | Self::NoPendingOverride
             | Self::NoOpenEntry
@@ -206,7 +205,7 @@ impl Failure for Error {
             Self::Illegal(illegal) => illegal.describe_allowed_transitions(),
             Self::BatchIllegal { legal, .. } => legal.clone(),
             Self::Objection(PermissionObstacle::EvidenceChanged { .. }) => {
-                vec!["SUBMIT → SUBMITTED (SubmitCase)".to_owned()]
+                vec!["SUBMIT → SUBMITTED (BatchSubmitCars)".to_owned()]
             }
             _ => Vec::new(),
         }

@@ -33,6 +33,14 @@ pub(crate) struct ActiveRulePack {
     pub(crate) has_scheduled_version: bool,
 }
 
+/// The signs by which a loss of rule packs is noticed.
+pub(crate) struct PublicationCount {
+    /// How many publications were ever confirmed; `None` if the peer does not say.
+    pub(crate) confirmed: Option<u64>,
+    /// True if the peer knows of a loss that is not acknowledged.
+    pub(crate) has_lost_data: bool,
+}
+
 impl PeerClients {
     /// Opens a peer's event stream after a resume token.
     pub(crate) async fn open_event_stream(
@@ -85,7 +93,7 @@ impl PeerClients {
     pub(crate) async fn count_publications(
         &self,
         tenant: &Tenant,
-    ) -> Result<Option<u64>, PeerError> {
+    ) -> Result<PublicationCount, PeerError> {
         let request = destinations::ListMarketsRequest {
             page_size: 1,
             skip_words: true,
@@ -96,7 +104,11 @@ impl PeerClients {
             .list_markets(self.build_request(tenant, request, self.timeout))
             .await
             .map_err(map_peer_error("destinations"))?;
-        Ok(page.into_inner().confirmed_publications)
+        let page = page.into_inner();
+        Ok(PublicationCount {
+            confirmed: page.confirmed_publications,
+            has_lost_data: page.has_lost_data,
+        })
     }
 
     /// Lists the packs in force. With `bypass_cache`, also one that another replica of the peer published a moment ago.

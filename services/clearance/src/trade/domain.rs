@@ -339,6 +339,9 @@ pub struct CarTerms {
     /// The price in the exporter's stock list.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub listed_price: Option<ListedPrice>,
+    /// The trip of a case without a contract, if it was changed after the case was opened.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub trip: Option<Trip>,
 }
 
 impl CarTerms {
@@ -393,14 +396,19 @@ impl TradeData {
     pub fn fill_case(&self, case: &mut Case) {
         merge_facts(&mut case.declared, &self.resolve_facts());
 
+        if let Some(company) = &self.company {
+            case.exporter = company.to_exporter();
+        }
         if let Some(contract) = &self.contract {
-            if let Some(company) = &self.company {
-                case.exporter = company.to_exporter();
-            }
             contract.fill_trip(&mut case.trip);
             if let Some(price) = self.terms.price {
                 contract.fill_price(case, price);
             }
+        } else if let Some(trip) = &self.terms.trip {
+            case.trip = Trip {
+                commodity_code: std::mem::take(&mut case.trip.commodity_code),
+                ..trip.clone()
+            };
         }
         if !self.terms.commodity_code.is_empty() {
             case.trip

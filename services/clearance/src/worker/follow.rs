@@ -261,16 +261,7 @@ impl Worker {
             }
         }
 
-        let known_count = self.queue.read_publication_count().await?;
-        if known_count > 0
-            && self
-                .peers
-                .count_publications(tenant)
-                .await?
-                .is_some_and(|count| count < known_count)
-        {
-            return Ok(true);
-        }
+        self.check_publication_count(tenant).await?;
         Ok(!losses::list(self.queue.database()).await?.is_empty())
     }
 
@@ -281,15 +272,14 @@ impl Worker {
         }
     }
 
-    /// Returns the number of confirmed publications of rule packs. One that has fallen is a loss, which may include a ban.
+    /// Returns the number of confirmed publications of rule packs. Records a loss of them, which may include a ban.
     async fn check_publication_count(&self, tenant: &Tenant) -> Result<u64, Error> {
         let known_count = self.queue.read_publication_count().await?;
-        let count = self
-            .peers
-            .count_publications(tenant)
-            .await?
-            .unwrap_or(known_count);
-        if count < known_count {
+        let publications = self.peers.count_publications(tenant).await?;
+        let count = publications.confirmed.unwrap_or(known_count);
+
+        // The known count is stored only once a round, so it can lack the publication that was lost.
+        if count < known_count || publications.has_lost_data {
             losses::record(self.queue.database(), "destinations", self.clock.now()).await?;
         }
         Ok(count)

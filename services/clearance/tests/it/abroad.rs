@@ -128,6 +128,7 @@ async fn no_certificate_is_used_after_an_emergency_ban(db: Database) {
     env.mock_peers.lock_script().verdicts[1] =
         with_pack_version(prohibiting_verdict(), "2026.12.2", "01");
     let request = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         reservation_id: reservation.reservation_id,
         ..Default::default()
@@ -148,6 +149,7 @@ async fn a_tenants_own_officer_cannot_undo_what_an_authority_recorded(db: Databa
     let (_, id) = env.certified_case().await;
     let mut client = env.client.clone();
     let check = |colour: &str| pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         seen: Some(pb::SeenOnCar {
             colour: colour.into(),
@@ -174,6 +176,7 @@ async fn a_tenants_own_officer_cannot_undo_what_an_authority_recorded(db: Databa
 
     let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         reservation_id: reservation.reservation_id,
         ..Default::default()

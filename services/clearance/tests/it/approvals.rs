@@ -61,6 +61,7 @@ async fn failed_inspection_stops_the_use_of_a_reserved_certificate(db: Database)
     }
 
     let request = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id,
         reservation_id: reservation.reservation_id,
         ..Default::default()

@@ -68,6 +68,7 @@ pub(crate) async fn export_car(env: &TestEnv, id: &str) {
         .await
         .unwrap();
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: id.into(),
         reservation_id: reservation.reservation_id,
         ..Default::default()
@@ -205,6 +206,7 @@ async fn only_the_importing_country_can_record_an_arrival(db: Database) {
         .unwrap();
     // The importing side cannot change anything else of an exporter.
     let check = pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id: id,
         ..Default::default()
     };

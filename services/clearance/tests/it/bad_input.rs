@@ -15,7 +15,6 @@ on_every_database! { tongguan_clearance::migrations();
     only_public_methods_work_without_a_token,
     verifying_garbage_returns_a_verdict_instead_of_an_error,
     validate_only_stores_nothing,
-    a_stale_etag_is_refused,
 }
 
 pub(crate) fn invalid_fields(status: &tonic::Status) -> Vec<String> {
@@ -224,31 +223,4 @@ async fn validate_only_stores_nothing(db: Database) {
     ask().await.unwrap();
     env.open_case().await;
     assert_eq!(ask().await.unwrap_err().code(), Code::AlreadyExists);
-}
-
-async fn a_stale_etag_is_refused(db: Database) {
-    let env = TestEnv::with_database(db).await;
-    let case_id = env.open_case().await;
-    let etag = env.get_case(&case_id).await.etag;
-    env.attach_document(&case_id, test_document(pb::document::Kind::Invoice))
-        .await
-        .unwrap();
-    let submit = pb::SubmitCaseRequest {
-        case_id,
-        etag,
-        ..Default::default()
-    };
-    let refused = env
-        .client
-        .clone()
-        .submit_case(env.request_as(EXPORTER, submit))
-        .await
-        .unwrap_err();
-    assert_eq!(
-        (
-            refused.code(),
-            refused.get_details_error_info().unwrap().reason.as_str()
-        ),
-        (Code::Aborted, "ETAG_MISMATCH")
-    );
 }

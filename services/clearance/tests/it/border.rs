@@ -28,6 +28,7 @@ impl TestEnv {
         held: &pb::Reservation,
     ) -> Result<pb::Certificate, Status> {
         let consume = pb::ConsumeCertificateRequest {
+            accept_test: true,
             certificate_id: certificate_id.into(),
             reservation_id: held.reservation_id.clone(),
             ..Default::default()
@@ -126,6 +127,7 @@ async fn stolen_car_is_stopped_at_customs_before_the_registry_event_arrives(db: 
     says(theft_prohibition());
     // A check alone finds the theft too.
     let check = pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         ..Default::default()
     };

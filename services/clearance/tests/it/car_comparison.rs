@@ -26,6 +26,7 @@ fn seen_with_vin(vin: &str) -> pb::SeenOnCar {
 
 async fn check_certificate(env: &TestEnv, id: &str, seen: pb::SeenOnCar) -> pb::CertificateCheck {
     let check = pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id: id.into(),
         seen: Some(seen),
     };
@@ -43,6 +44,7 @@ async fn reserve_with_car(
     override_reason: &str,
 ) -> Result<pb::Reservation, Status> {
     let reserve = pb::ReserveCertificateRequest {
+        accept_test: true,
         certificate_id: id.into(),
         movement: "D-1".into(),
         seen,
@@ -61,6 +63,7 @@ async fn consume_with_car(
     override_reason: &str,
 ) -> Result<pb::Certificate, Status> {
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: held.certificate_id.clone(),
         reservation_id: held.reservation_id.clone(),
         seen,

@@ -35,8 +35,7 @@ on_every_database! { tongguan_clearance::migrations();
 async fn complete_case_becomes_ready_and_journals_every_step(db: Database) {
     let env = TestEnv::with_database(db).await;
     let case_id = env.prepared_case().await;
-    let operation = env.submit_case(&case_id).await;
-    assert_eq!(operation.result, format!("cases/{case_id}"));
+    env.submit_case(&case_id).await;
 
     let case = env.wait_for_state(&case_id, pb::CaseState::Ready).await;
     let kinds: Vec<&str> = case.steps.iter().map(|step| step.kind.as_str()).collect();
@@ -79,17 +78,9 @@ async fn only_the_exporter_of_record_submits(db: Database) {
         .unwrap()
         .into_inner()
         .case_id;
-    let submit = pb::SubmitCaseRequest {
-        case_id: case_id.clone(),
-        ..Default::default()
-    };
     // An agent may prepare a case, but has no scope to submit it.
     assert_eq!(
-        client
-            .submit_case(env.request_as(AGENT, submit))
-            .await
-            .unwrap_err()
-            .code(),
+        env.try_submit_as(AGENT, &case_id).await.unwrap_err().code(),
         Code::PermissionDenied
     );
 
@@ -351,7 +342,7 @@ async fn illegal_transition_error_lists_the_allowed_steps(db: Database) {
     assert_eq!(
         steps,
         [
-            "SUBMIT → SUBMITTED (SubmitCase)",
+            "SUBMIT → SUBMITTED (BatchSubmitCars)",
             "WITHDRAW → WITHDRAWN (WithdrawCase)"
         ]
     );

@@ -152,6 +152,7 @@ async fn verification_detects_a_different_car(db: Database) {
         ..Default::default()
     };
     let check = pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id: id,
         seen: Some(seen),
     };
@@ -241,6 +242,7 @@ async fn a_certificate_is_used_once_and_the_car_leaves_under_it(db: Database) {
     );
 
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         request_id: "c-1".into(),
         certificate_id: id.clone(),
         reservation_id: reservation.reservation_id,
@@ -265,6 +267,7 @@ async fn a_certificate_is_used_once_and_the_car_leaves_under_it(db: Database) {
     assert_eq!(used, again);
 
     let other = pb::ConsumeCertificateRequest {
+        accept_test: true,
         request_id: "c-2".into(),
         ..consume
     };

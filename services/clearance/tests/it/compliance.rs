@@ -61,14 +61,13 @@ impl TestEnv {
     /// Submits a case and declares that the exporter's credit is clean.
     async fn submit_declaring_clean_credit(&self, case_id: &str) {
         let clean = HashMap::from([("exporter.credit_state".to_owned(), Value::from("clean"))]);
-        let submit = pb::SubmitCaseRequest {
+        let update = pb::CarUpdate {
             case_id: case_id.into(),
-            declared_facts: Some(clean.into()),
+            facts: Some(clean.into()),
             ..Default::default()
         };
-        let mut client = self.client.clone();
-        let submitted = client.submit_case(self.request_as(EXPORTER, submit)).await;
-        submitted.unwrap();
+        self.update_car(update).await.unwrap();
+        self.submit_case(case_id).await;
     }
 
     async fn try_submit_batch(&self, batch_id: String) -> Result<(), Status> {

@@ -61,16 +61,13 @@ fn reading(km: u32, day: Date, disputed: bool) -> registry::OdometerReading {
 impl TestEnv {
     async fn submit_with_trip(&self, trip: Option<pb::Trip>) -> String {
         let case_id = self.prepared_case().await;
-        let submit = pb::SubmitCaseRequest {
+        let update = pb::CarUpdate {
             case_id: case_id.clone(),
             trip,
             ..Default::default()
         };
-        let mut client = self.client.clone();
-        client
-            .submit_case(self.request_as(EXPORTER, submit))
-            .await
-            .unwrap();
+        self.update_car(update).await.unwrap();
+        self.submit_case(&case_id).await;
         case_id
     }
 
@@ -112,34 +109,15 @@ async fn impossible_trip_is_rejected_by_every_method_that_takes_one(db: Database
     assert_eq!(invalid_fields(&refused.unwrap_err()), expected);
 
     let case_id = env.prepared_case().await;
-    let submit = pb::SubmitCaseRequest {
+    let update = pb::CarUpdate {
         case_id,
         trip: impossible_trip(),
         ..Default::default()
     };
-    let refused = client.submit_case(env.request_as(EXPORTER, submit)).await;
-    let refused = refused.unwrap_err();
-    assert_eq!(invalid_fields(&refused), expected);
-
-    let file = pb::BatchFileCasesRequest {
-        exporter: open_request(VIN).exporter,
-        cases: vec![pb::CaseFiling {
-            vin: VIN.into(),
-            destination: "KZ".into(),
-            trip: impossible_trip(),
-            ..Default::default()
-        }],
-        ..Default::default()
-    };
-    let filed = client
-        .batch_file_cases(env.request_as(EXPORTER, file))
-        .await;
-    let problem = filed.unwrap().into_inner().results.remove(0).problem;
-    let violations = problem.unwrap().field_violations;
-    assert_eq!(violations[0].field, "trip.arrival");
+    let refused = env.update_car(update).await.unwrap_err();
     assert_eq!(
-        violations[0].description,
-        "arrival 2026-04-03 lies before departure 2026-05-04"
+        invalid_fields(&refused),
+        expected.map(|field| format!("cars[0].{field}"))
     );
 }
 
@@ -433,6 +411,7 @@ async fn what_was_taken_back_stops_no_certificate_of_an_earlier_release(db: Data
     env.mock_peers.lock_script().other_reports.other_readings = vec![higher];
 
     let request = pb::ReserveCertificateRequest {
+        accept_test: true,
         certificate_id,
         movement: "D-1".into(),
         ..Default::default()

@@ -35,6 +35,7 @@ async fn override_reason_for_a_mismatching_car_is_recorded(db: Database) {
         ..Default::default()
     };
     let check = pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         seen: Some(seen),
     };
@@ -46,6 +47,7 @@ async fn override_reason_for_a_mismatching_car_is_recorded(db: Database) {
 
     let reason = "repainted in Urumqi; the change is on the registration certificate";
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         request_id: "c-1".into(),
         certificate_id: id.clone(),
         reservation_id: reservation.reservation_id,
@@ -72,6 +74,7 @@ async fn override_reason_for_a_mismatching_car_is_recorded(db: Database) {
 
     // The reason is part of the request, so it cannot be changed under the same request id.
     let another = pb::ConsumeCertificateRequest {
+        accept_test: true,
         override_reason: String::new(),
         ..consume
     };
@@ -132,6 +135,7 @@ async fn only_the_reserving_organisation_can_consume_or_release(db: Database) {
     let (_, id) = env.certified_case().await;
     let officer = |name, organisation| TestCaller(name, Role::CustomsOfficer, organisation);
     let reserve = pb::ReserveCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         movement: "D-1".into(),
         ..Default::default()
@@ -141,6 +145,7 @@ async fn only_the_reserving_organisation_can_consume_or_release(db: Database) {
     let reservation = client.reserve_certificate(env.request_as(officer("sun", port), reserve));
     let reservation_id = reservation.await.unwrap().into_inner().reservation_id;
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         reservation_id: reservation_id.clone(),
         ..Default::default()
@@ -171,6 +176,7 @@ async fn request_id_of_one_officer_is_not_replayed_for_another(db: Database) {
     let mut client = env.client.clone();
     for [first, second] in [[Some("port-a"), Some("port-b")], [None, None]] {
         let reserve = pb::ReserveCertificateRequest {
+            accept_test: true,
             request_id: "r-1".into(),
             certificate_id: certificate_id.clone(),
             movement: "D-1".into(),
@@ -226,6 +232,7 @@ async fn car_comparison_tolerates_spelling_variants(db: Database) {
     let looks = looks.map(|(colour, make, agree)| (seen("", "", colour, make), agree));
     for (seen, agree) in numbers.into_iter().chain(looks) {
         let check = pb::CheckCertificateRequest {
+            accept_test: true,
             certificate_id: id.clone(),
             seen: Some(seen),
         };
@@ -249,6 +256,7 @@ async fn authority_acts_on_any_exporters_case_and_receives_its_later_events(db: 
     let certificate_id = case.certificate_id;
 
     let reserve = pb::ReserveCertificateRequest {
+        accept_test: true,
         request_id: "r-1".into(),
         certificate_id: certificate_id.clone(),
         movement: "D-1".into(),
@@ -260,6 +268,7 @@ async fn authority_acts_on_any_exporters_case_and_receives_its_later_events(db: 
     assert_eq!(reservation.holder, "customs");
 
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: certificate_id.clone(),
         reservation_id: reservation.reservation_id,
         ..Default::default()
@@ -360,6 +369,7 @@ async fn non_authority_officer_cannot_see_other_tenants(db: Database) {
     let (case_id, certificate_id) = env.certified_case().await;
     let mut client = env.client.clone();
     let check = pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id,
         ..Default::default()
     };

@@ -113,9 +113,7 @@ async fn incomplete_case_lists_what_is_missing_and_can_be_resubmitted(db: Databa
     }
     env.mock_peers.lock_script().verdicts[1] = permitting_verdict("KZ");
     env.clock.advance(time::Duration::hours(1));
-    let operation = env.submit_case(&case_id).await;
-    let accepted = operation.create_time.unwrap().seconds;
-    assert_eq!(accepted, env.clock.now().unix_timestamp());
+    env.submit_case(&case_id).await;
 
     let case = env.wait_for_state(&case_id, pb::CaseState::Ready).await;
     assert_eq!(case.steps.iter().map(|step| step.round).max(), Some(2));

@@ -10,7 +10,7 @@ use tonic::{Code, Request, Response, Status};
 use tonic_types::StatusExt as _;
 
 use crate::decisions::error_reason;
-use crate::filing::{OTHER, bulk_request, sample_filing};
+use crate::filing::{OTHER, documents_of};
 use crate::later_changes::theft_prohibition;
 use crate::test_env::{
     CODE, CUSTOMS, EXPORTER, EXPORTER_CODE, OFFICER, TestCaller, TestEnv, VIN, date,
@@ -60,7 +60,7 @@ pub(crate) fn declare(vins: &[&str]) -> pb::ExportDeclaration {
         commodity_code: CODE.into(),
         quantity: vins.len() as u32,
         cars: vins.iter().map(declare_car).collect(),
-        refuse_test: false,
+        accept_test: true,
     }
 }
 
@@ -119,20 +119,10 @@ impl TestEnv {
     /// Returns the certified cases of a new licence.
     pub(crate) async fn license_cars(&self, number: &str, vins: &[&str]) -> Vec<pb::Case> {
         let mut client = self.client.clone();
-        let filing = pb::BatchFileCasesRequest {
-            request_id: format!("file {number}"),
-            ..bulk_request(vins.iter().map(|vin| sample_filing(vin)).collect())
-        };
-        let filed = client
-            .batch_file_cases(self.request_as(EXPORTER, filing))
-            .await;
-        let ids: Vec<String> = filed
-            .unwrap()
-            .into_inner()
-            .results
-            .into_iter()
-            .map(|result| result.case_id)
-            .collect();
+        let mut ids = Vec::new();
+        for vin in vins {
+            ids.push(self.file_case(vin, documents_of(vin)).await);
+        }
         for id in &ids {
             self.wait_for_state(id, pb::CaseState::Ready).await;
         }
@@ -261,6 +251,7 @@ impl TestEnv {
         number: &str,
     ) -> pb::Reservation {
         let request = pb::ReserveCertificateRequest {
+            accept_test: true,
             certificate_id: case.certificate_id.clone(),
             movement: number.into(),
             ..Default::default()
@@ -275,6 +266,7 @@ impl TestEnv {
 
     async fn clear_one_car(&self, office: Office, case: &pb::Case) {
         let request = pb::ConsumeCertificateRequest {
+            accept_test: true,
             certificate_id: case.certificate_id.clone(),
             reservation_id: self
                 .reserve_one_car(office, case, NUMBER)
@@ -343,7 +335,7 @@ async fn refusal_names_all_faults_and_changes_no_car(db: Database) {
         exporter_code: "91440300MA5DA1XX2P".into(),
         destination: "RU".into(),
         commodity_code: "8703000000".into(),
-        refuse_test: true,
+        accept_test: false,
         ..declare(&[VIN, THIRD, VIN])
     };
 

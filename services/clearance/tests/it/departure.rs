@@ -9,6 +9,7 @@ pub(crate) async fn export_new_car(env: &TestEnv) -> String {
     let (case_id, certificate) = env.certified_case().await;
     let reservation = env.reserve_certificate(&certificate, "D-1").await.unwrap();
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: certificate,
         reservation_id: reservation.reservation_id,
         ..Default::default()

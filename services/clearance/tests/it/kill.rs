@@ -24,13 +24,12 @@ use crate::later_changes::theft_prohibition;
 use crate::peers::MockPeers;
 use crate::test_env::{
     CODE, CUSTOMS, EXPORTER, OFFICER, TestEnv, VIN, date, licence_request, open_request,
-    required_documents,
 };
 use crate::trust::{TempFolder, amend_certificate};
 
 /// Points before and after which the process dies: the step of the test, and the name of the failpoint. The step is empty if the
 /// process does the work by itself.
-const KILL_POINTS: [(&str, &str); 25] = [
+const KILL_POINTS: [(&str, &str); 24] = [
     ("", "bundle"),
     ("open", "open"),
     ("", "hold"),
@@ -39,7 +38,6 @@ const KILL_POINTS: [(&str, &str); 25] = [
     ("submit", "change"),
     ("", "claim"),
     ("", "settle"),
-    ("file", "file"),
     ("batch", "create"),
     ("licence", "batch"),
     ("", "draw"),
@@ -164,14 +162,9 @@ impl ProcessRun {
     /// own request id, and each answer is recorded.
     async fn run_export(&self) {
         let env = &self.env;
-        let case_id = self.decide_case().await;
-        let many = filing::bulk_request(vec![filing::sample_filing(OTHER)]);
+        let case_id = self.decide_case(VIN, "").await;
+        let other = self.decide_case(OTHER, "other-").await;
         let mut client = env.client.clone();
-        let filed = client.batch_file_cases(env.request_as(EXPORTER, many));
-        let other = self.call_and_record("file", filed).await.results[0]
-            .case_id
-            .clone();
-        env.wait_until(&other, |case| case.decision.is_some()).await;
         self.license_cases(vec![case_id.clone(), other.clone()])
             .await;
         let first = env
@@ -199,17 +192,21 @@ impl ProcessRun {
         self.exit_and_deregister(case_id).await;
     }
 
-    async fn decide_case(&self) -> String {
+    /// `prefix` begins the names of its steps, and their request ids.
+    async fn decide_case(&self, vin: &str, prefix: &str) -> String {
         let env = &self.env;
         let mut client = env.client.clone();
         let open = pb::OpenCaseRequest {
-            request_id: "open".into(),
-            ..open_request(VIN)
+            request_id: format!("{prefix}open"),
+            ..open_request(vin)
         };
         let opened = client.open_case(env.request_as(EXPORTER, open));
-        let case_id = self.call_and_record("open", opened).await.case_id;
-        for (place, document) in required_documents().into_iter().enumerate() {
-            let step = format!("attach-{place}");
+        let case_id = self
+            .call_and_record(&format!("{prefix}open"), opened)
+            .await
+            .case_id;
+        for (place, document) in filing::documents_of(vin).into_iter().enumerate() {
+            let step = format!("{prefix}attach-{place}");
             let attach = pb::AttachDocumentRequest {
                 request_id: step.clone(),
                 case_id: case_id.clone(),
@@ -219,13 +216,14 @@ impl ProcessRun {
             let attached = client.attach_document(env.request_as(EXPORTER, attach));
             self.call_and_record(&step, attached).await;
         }
-        let submit = pb::SubmitCaseRequest {
-            request_id: "submit".into(),
-            case_id: case_id.clone(),
-            ..Default::default()
+        let step = format!("{prefix}submit");
+        let submit = pb::BatchSubmitCarsRequest {
+            request_id: step.clone(),
+            case_ids: vec![case_id.clone()],
         };
-        let submitted = client.submit_case(env.request_as(EXPORTER, submit));
-        self.call_and_record("submit", submitted).await;
+        let mut trade = env.trade.clone();
+        let submitted = trade.batch_submit_cars(env.request_as(EXPORTER, submit));
+        self.call_and_record(&step, submitted).await;
         env.wait_until(&case_id, |case| case.decision.is_some())
             .await;
         case_id
@@ -280,6 +278,7 @@ impl ProcessRun {
         let env = &self.env;
         let mut client = env.client.clone();
         let reserve = |step: &str| pb::ReserveCertificateRequest {
+            accept_test: true,
             request_id: step.into(),
             certificate_id: certificate_id.clone(),
             movement: "D-1".into(),
@@ -304,6 +303,7 @@ impl ProcessRun {
             .await
             .reservation_id;
         let consume = pb::ConsumeCertificateRequest {
+            accept_test: true,
             request_id: "consume".into(),
             certificate_id,
             reservation_id,

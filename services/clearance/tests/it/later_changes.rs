@@ -337,6 +337,7 @@ async fn suspension_ends_a_customs_reservation(db: Database) {
     env.set_prohibitions(theft_prohibition());
     env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         reservation_id: reservation.reservation_id,
         ..Default::default()

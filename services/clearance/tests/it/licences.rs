@@ -176,19 +176,11 @@ async fn ready_young_car(env: &TestEnv, vin: &str, manufacturer: &str) -> String
         }),
         ..test_document(pb::document::Kind::AfterSalesConfirmation)
     };
-    let mut car = filing::sample_filing(vin);
-    let certificate = car.documents[1].statements.as_mut().unwrap();
+    let mut documents = filing::documents_of(vin);
+    let certificate = documents[1].statements.as_mut().unwrap();
     certificate.first_registered = first_registered;
-    car.documents.push(letter);
-    let cars = pb::BatchFileCasesRequest {
-        request_id: vin.into(),
-        ..filing::bulk_request(vec![car])
-    };
-    let mut client = env.client.clone();
-    let filed = client
-        .batch_file_cases(env.request_as(EXPORTER, cars))
-        .await;
-    let case_id = filed.unwrap().into_inner().results.remove(0).case_id;
+    documents.push(letter);
+    let case_id = env.file_case(vin, documents).await;
     env.wait_for_state(&case_id, pb::CaseState::Ready).await;
     case_id
 }
@@ -406,14 +398,8 @@ async fn certification_is_postponed_while_the_registry_is_down(db: Database) {
     // An event in the meantime causes one more attempt, not a series of attempts.
     env.set_prohibitions(Vec::new());
     env.wait_for_event_count(&case_id, "POSTPONED", 2).await;
-    let later = env.request_as(
-        EXPORTER,
-        filing::bulk_request(vec![filing::sample_filing(OTHER)]),
-    );
-    let mut client = env.client.clone();
-    let later = client.batch_file_cases(later).await.unwrap().into_inner();
-    let later = &later.results[0].case_id;
-    env.wait_for_state(later, pb::CaseState::Ready).await;
+    let later = env.file_case(OTHER, filing::documents_of(OTHER)).await;
+    env.wait_for_state(&later, pb::CaseState::Ready).await;
     assert_eq!(
         env.get_case(&case_id).await.state(),
         pb::CaseState::Licensed
@@ -477,6 +463,7 @@ async fn licence_covers_only_one_declaration(db: Database) {
     let (batch_id, [(left, used), (_, stayed)]) = certify_two_cars_on_one_licence(&env).await;
     let consume = async |certificate_id: &str, held: &pb::Reservation| {
         let consume = pb::ConsumeCertificateRequest {
+            accept_test: true,
             certificate_id: certificate_id.into(),
             reservation_id: held.reservation_id.clone(),
             ..Default::default()

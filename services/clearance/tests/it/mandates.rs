@@ -181,23 +181,10 @@ async fn the_exporter_needs_no_mandate_and_submits_what_its_agent_prepared(db: D
             .await
             .unwrap();
     }
-    let submit = pb::SubmitCaseRequest {
-        case_id: case.case_id.clone(),
-        ..Default::default()
-    };
-    let refused = env
-        .client
-        .clone()
-        .submit_case(env.request_as(AGENT, submit.clone()))
-        .await;
+    let refused = env.try_submit_as(AGENT, &case.case_id).await;
     assert_eq!(refused.unwrap_err().code(), Code::PermissionDenied);
 
-    let filed = env
-        .client
-        .clone()
-        .submit_case(env.request_as(EXPORTER, submit))
-        .await;
-    filed.unwrap();
+    env.submit_case(&case.case_id).await;
     env.wait_for_state(&case.case_id, pb::CaseState::Ready)
         .await;
     let list = pb::ListCasesRequest::default();

@@ -216,6 +216,7 @@ async fn declaration_data_combines_exporter_customs_and_registry_values(db: Data
     }
     let (_, id) = env.certified_case().await;
     let reserve = pb::ReserveCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         movement: "D-1".into(),
         customs_office: "2201".into(),

@@ -37,6 +37,8 @@ pub(crate) struct ScriptedAnswers {
     pub(crate) banned_registration: Option<&'static str>,
     /// The number of confirmed publications of rule packs.
     pub(crate) publications: u64,
+    /// True if destinations knows of a loss of its own.
+    pub(crate) has_lost_data: bool,
     /// Bars that clearance entered or lifted, in order.
     pub(crate) bars: Vec<registry::BarState>,
     /// Facts of the last evaluation.
@@ -71,6 +73,7 @@ impl MockPeers {
             begins: None,
             later: None,
             publications: 0,
+            has_lost_data: false,
             bars: Vec::new(),
             asked: None,
             vehicle_events: Vec::new(),
@@ -275,6 +278,7 @@ impl Service<http::Request<Body>> for FakePeer {
                         if message.count_publications {
                             return Ok(destinations::ListMarketsResponse {
                                 confirmed_publications: Some(script.publications),
+                                has_lost_data: script.has_lost_data,
                                 ..Default::default()
                             });
                         }

@@ -15,6 +15,7 @@ use crate::test_env::{EXPORTER, OFFICER, SECOND_OFFICER, TestEnv, date, open_req
 on_every_database! { tongguan_clearance::migrations();
     accepted_requirement_lifts_a_suspension_but_does_not_cover_a_ban,
     lost_ban_lifts_no_suspension_until_the_loss_is_acknowledged,
+    restore_of_destinations_lifts_no_suspension_for_a_ban_that_was_never_counted,
     sandbox_case_with_magic_vin_stays_ready_on_a_later_day,
     another_car_can_replace_one_that_left_an_open_batch,
     amended_certificate_states_the_reason_for_its_expiry_date,
@@ -49,13 +50,23 @@ async fn accepted_requirement_lifts_a_suspension_but_does_not_cover_a_ban(db: Da
 }
 
 async fn lost_ban_lifts_no_suspension_until_the_loss_is_acknowledged(db: Database) {
+    assert_lost_ban_holds(db, true).await;
+}
+
+async fn restore_of_destinations_lifts_no_suspension_for_a_ban_that_was_never_counted(
+    db: Database,
+) {
+    assert_lost_ban_holds(db, false).await;
+}
+
+async fn assert_lost_ban_holds(db: Database, is_ban_counted: bool) {
     const WAITING: &str = "select count(*) from case_work where asked > looked";
     const KNOWN_DIGEST: &str = "select position from followed where feed = 'pack/KZ'";
     let env = TestEnv::with_database(db.clone()).await;
     let (case_id, id) = env.certified_case().await;
-    let publish = |verdict, publications| {
+    let publish = |verdict, publications, has_lost_data| {
         let mut script = env.mock_peers.lock_script();
-        script.publications = publications;
+        (script.publications, script.has_lost_data) = (publications, has_lost_data);
         std::mem::replace(&mut script.verdicts[1], verdict)
     };
     let ban = verdict_with_unmet_rule(
@@ -65,11 +76,15 @@ async fn lost_ban_lifts_no_suspension_until_the_loss_is_acknowledged(db: Databas
         RuleVerdict::Violated,
         Effect::Prohibit,
     );
-    let before_ban = publish(with_pack_version(ban, "2026.12.1", "01"), 1);
+    let before_ban = publish(
+        with_pack_version(ban, "2026.12.1", "01"),
+        u64::from(is_ban_counted),
+        false,
+    );
     env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
 
     let digest = before_ban.pack.clone().unwrap().digest;
-    publish(before_ban, 0);
+    publish(before_ban, 0, !is_ban_counted);
     let mut polls = tokio::time::interval(std::time::Duration::from_millis(20));
     loop {
         polls.tick().await;
@@ -89,6 +104,8 @@ async fn lost_ban_lifts_no_suspension_until_the_loss_is_acknowledged(db: Databas
     assert_eq!(env.verification_verdict(&id).await, pb::Verdict::Revoked);
     assert_eq!(losses::list(&db).await.unwrap()[0].service, "destinations");
 
+    env.mock_peers.lock_script().has_lost_data = false;
+    env.mock_peers.lock_script().publications = 1;
     losses::acknowledge(&db).await.unwrap();
     check_all_cars_again(&db).await.unwrap();
     env.wait_for_event(&case_id, "CERTIFICATE_REINSTATED").await;

@@ -34,6 +34,7 @@ impl TestEnv {
             .await
             .unwrap();
         let consume = pb::ConsumeCertificateRequest {
+            accept_test: true,
             certificate_id,
             reservation_id: reservation.reservation_id,
             ..Default::default()

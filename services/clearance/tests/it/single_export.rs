@@ -10,7 +10,7 @@ use tonic::Code;
 
 use crate::bad_input::invalid_fields;
 use crate::decisions::{error_reason, start_with_referred_case};
-use crate::filing::{OTHER, bulk_request, sample_filing};
+use crate::filing::OTHER;
 use crate::later_changes::prohibiting_verdict;
 use crate::peers::{permitting_verdict, with_pack_version};
 use crate::test_env::{
@@ -25,7 +25,6 @@ on_every_database! { tongguan_clearance::migrations();
     only_one_of_two_concurrently_licensed_cases_is_certified,
     exported_car_cannot_get_a_second_case,
     car_exported_meanwhile_blocks_case_and_batch_submission,
-    batch_submission_refused_for_an_exported_car_replays_consistently,
     simulated_export_does_not_block_a_real_certificate,
     certificate_shows_current_vehicle_data,
     certificate_after_an_officer_decision_shows_current_vehicle_data,
@@ -200,11 +199,6 @@ async fn exported_car_cannot_get_a_second_case(db: Database) {
             let refused = client.open_case(env.request_as(EXPORTER, open)).await;
             assert_eq!(error_reason(&refused.unwrap_err()), "VEHICLE_EXPORTED");
         }
-        let filed = client
-            .batch_file_cases(env.request_as(EXPORTER, bulk_request(vec![sample_filing(VIN)])));
-        let filed = filed.await.unwrap().into_inner().results.remove(0);
-        let problem = filed.problem.unwrap();
-        assert_eq!(problem.reason(), ErrorReason::VehicleExported);
     }
 }
 
@@ -220,15 +214,9 @@ async fn car_exported_meanwhile_blocks_case_and_batch_submission(db: Database) {
     // Simulate the data of an older version, which does not record exported cars.
     execute!(&db, |pool| sqlx::query("delete from exports").execute(pool)).unwrap();
     let mut client = env.client.clone();
-    let submit = pb::SubmitCaseRequest {
-        case_id,
-        ..Default::default()
-    };
-    let refused = client.submit_case(env.request_in_tenant("slow", EXPORTER, submit));
-    assert_eq!(
-        error_reason(&refused.await.unwrap_err()),
-        "VEHICLE_EXPORTED"
-    );
+    env.tenant = "slow";
+    let problem = env.try_submit_as(EXPORTER, &case_id).await.unwrap();
+    assert_eq!(problem.unwrap().reason(), ErrorReason::VehicleExported);
 
     let submit = pb::SubmitLicenceBatchRequest {
         batch_id,
@@ -238,31 +226,6 @@ async fn car_exported_meanwhile_blocks_case_and_batch_submission(db: Database) {
     let refused = refused.await.unwrap_err();
     assert_eq!(error_reason(&refused), "BATCH_RULE");
     assert!(refused.message().contains("left China"), "{refused}");
-}
-
-async fn batch_submission_refused_for_an_exported_car_replays_consistently(db: Database) {
-    let env = start_without_authority(db).await;
-    let (_, certificate_id) = env.certified_case().await;
-    let file = || {
-        let mut client = env.client.clone();
-        let request =
-            env.request_in_tenant("rival", EXPORTER, bulk_request(vec![sample_filing(VIN)]));
-        async move { client.batch_file_cases(request).await.unwrap().into_inner() }
-    };
-    let first = file().await;
-    let problem = first.results[0].problem.as_ref().unwrap();
-    assert_eq!(problem.reason(), ErrorReason::VehicleExported);
-
-    let invalidate = pb::InvalidateCertificateRequest {
-        certificate_id,
-        reason: "issued with a mistyped model".into(),
-        clerical_error: true,
-        ..Default::default()
-    };
-    let mut client = env.client.clone();
-    let revoked = client.invalidate_certificate(env.request_as(OFFICER, invalidate));
-    revoked.await.unwrap();
-    assert_eq!(file().await, first);
 }
 
 async fn simulated_export_does_not_block_a_real_certificate(db: Database) {
@@ -387,10 +350,8 @@ async fn exporters_in_one_tenant_see_only_their_own_records(db: Database) {
         case_id: case_id.clone(),
         ..Default::default()
     };
-    let submit = pb::SubmitCaseRequest {
-        case_id: case_id.clone(),
-        ..Default::default()
-    };
+    let problem = env.try_submit_as(OTHER_EXPORTER, &case_id).await.unwrap();
+    assert_eq!(Code::from(problem.unwrap().code), Code::NotFound);
     let withdraw = pb::WithdrawCaseRequest {
         case_id: case_id.clone(),
         reason: "not ours".into(),
@@ -407,10 +368,6 @@ async fn exporters_in_one_tenant_see_only_their_own_records(db: Database) {
             .await
             .err(),
         (client
-            .submit_case(env.request_as(OTHER_EXPORTER, submit))
-            .await)
-            .err(),
-        (client
             .withdraw_case(env.request_as(OTHER_EXPORTER, withdraw))
             .await)
             .err(),
@@ -421,7 +378,7 @@ async fn exporters_in_one_tenant_see_only_their_own_records(db: Database) {
     ];
     assert_eq!(
         refused.map(|refused| refused.unwrap().code()),
-        [Code::NotFound; 4]
+        [Code::NotFound; 3]
     );
 
     let get = pb::GetCertificateRequest {

@@ -114,6 +114,7 @@ async fn certificate_shows_whether_an_authority_recorded_its_licence_and_customs
         .certificate_id;
     let before_use = env.get_certificate(&certificate_id).await.sources.unwrap();
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         reservation_id: env
             .reserve_certificate(&certificate_id, "D-1")
             .await

@@ -6,6 +6,8 @@ use tokio_stream::StreamExt as _;
 use tongguan_access::{Access, Grant, Role};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
+use tongguan_api::clearance::v1::export_trade_client::ExportTradeClient;
+use tongguan_api::common::v1::Problem;
 use tongguan_api::destinations::v1::{Effect, Outcome, RuleVerdict};
 use tongguan_api::google::r#type::Date;
 use tongguan_clearance::{Config, Error, serve};
@@ -27,6 +29,7 @@ pub(crate) type Client = ExportClearanceClient<Channel>;
 /// Clearance on a test database, with its clock and mock peers.
 pub(crate) struct TestEnv {
     pub(crate) client: Client,
+    pub(crate) trade: ExportTradeClient<Channel>,
     pub(crate) clock: Clock,
     pub(crate) mock_peers: MockPeers,
     pub(crate) tenant: &'static str,
@@ -132,7 +135,8 @@ impl TestEnv {
         let tasks = Tasks::new();
         let channel = serve(config, db.clone(), peers, &access, clock_and_ids, &tasks).await?;
         Ok(Self {
-            client: ExportClearanceClient::new(channel),
+            client: ExportClearanceClient::new(channel.clone()),
+            trade: ExportTradeClient::new(channel),
             clock,
             mock_peers,
             tenant: "acme",
@@ -300,17 +304,33 @@ impl TestEnv {
             .await
     }
 
-    pub(crate) async fn submit_case(&self, case_id: &str) -> tongguan_api::common::v1::Operation {
-        let submit = pb::SubmitCaseRequest {
-            case_id: case_id.into(),
+    pub(crate) async fn submit_case(&self, case_id: &str) {
+        assert_eq!(self.try_submit_as(EXPORTER, case_id).await.unwrap(), None);
+    }
+
+    /// Returns the problem of the car, if it was not submitted.
+    pub(crate) async fn try_submit_as(
+        &self,
+        caller: TestCaller,
+        case_id: &str,
+    ) -> Result<Option<Problem>, Status> {
+        let request = self.request_as(caller, submit_request(case_id));
+        let submitted = self.trade.clone().batch_submit_cars(request).await?;
+        Ok(submitted.into_inner().results.remove(0).problem)
+    }
+
+    pub(crate) async fn update_car(&self, update: pb::CarUpdate) -> Result<(), Status> {
+        let request = pb::BatchUpdateCarsRequest {
+            cars: vec![update],
             ..Default::default()
         };
-        self.client
+        let updated = self
+            .trade
             .clone()
-            .submit_case(self.request_as(EXPORTER, submit))
-            .await
-            .unwrap()
-            .into_inner()
+            .batch_update_cars(self.request_as(EXPORTER, request))
+            .await?;
+        assert_eq!(updated.into_inner().results[0].problem, None);
+        Ok(())
     }
 
     pub(crate) async fn ready_case(&self) -> String {
@@ -395,6 +415,7 @@ impl TestEnv {
         movement: &str,
     ) -> Result<pb::Reservation, Status> {
         let reserve = pb::ReserveCertificateRequest {
+            accept_test: true,
             certificate_id: certificate_id.into(),
             movement: movement.into(),
             ..Default::default()
@@ -435,6 +456,7 @@ impl TestEnv {
         let shown = pb::verify_certificate_request::Presented::QrText(qr_text.into());
         let verify = pb::VerifyCertificateRequest {
             presented: Some(shown),
+            accept_test: true,
             ..asked
         };
         // The method is public: no token is needed.
@@ -477,6 +499,13 @@ pub(crate) fn open_request(vin: &str) -> pb::OpenCaseRequest {
             value_usd: 9_800,
             ..Default::default()
         }),
+        ..Default::default()
+    }
+}
+
+pub(crate) fn submit_request(case_id: &str) -> pb::BatchSubmitCarsRequest {
+    pb::BatchSubmitCarsRequest {
+        case_ids: vec![case_id.into()],
         ..Default::default()
     }
 }

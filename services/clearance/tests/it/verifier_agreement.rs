@@ -97,6 +97,7 @@ async fn service_and_library_reject_forgeries_for_the_same_reason() {
     );
 
     let consume = pb::ConsumeCertificateRequest {
+        accept_test: true,
         certificate_id: id,
         reservation_id: reservation.reservation_id,
         ..Default::default()

@@ -159,6 +159,7 @@ async fn witness_disagreement_blocks_signing_reservation_and_verification(db: Da
     );
 
     let state = pb::ReserveCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         movement: "D-1".into(),
         ..Default::default()
@@ -169,6 +170,7 @@ async fn witness_disagreement_blocks_signing_reservation_and_verification(db: Da
     assert_eq!(error_reason(state), "LOG_BARRED");
 
     let check = pb::CheckCertificateRequest {
+        accept_test: true,
         certificate_id: id.clone(),
         ..Default::default()
     };

@@ -177,7 +177,7 @@ mod tests {
     #[test]
     fn facts_are_sent_whole_and_in_the_same_order_each_time() {
         let facts = json!({ "e": false, "d": [], "c": ["hail"], "b": 0, "a": "" });
-        let request = tongguan_api::clearance::v1::SubmitCaseRequest {
+        let request = tongguan_api::clearance::v1::OpenCaseRequest {
             declared_facts: facts.as_object().cloned().map(to_struct),
             ..Default::default()
         };

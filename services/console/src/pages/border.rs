@@ -55,6 +55,7 @@ pub(super) async fn reserve_certificate(
         certificate_id: validate_id(&id)?.to_owned(),
         movement: read_declaration_number(&context, "movement")?,
         override_reason: request.field("reason").to_owned(),
+        accept_test: request.is_demo,
         ..Default::default()
     };
     context.post_idempotent_change(&body).await?;
@@ -71,6 +72,7 @@ pub(super) async fn consume_certificate(
         certificate_id: validate_id(&id)?.to_owned(),
         reservation_id: request.field("reservation").to_owned(),
         override_reason: request.field("reason").to_owned(),
+        accept_test: request.is_demo,
         ..Default::default()
     };
     context.post_idempotent_change(&body).await?;

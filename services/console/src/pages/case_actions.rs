@@ -7,9 +7,9 @@ use serde_json::{Map, Value};
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::document::{IssuerKind, Kind};
 use tongguan_api::clearance::v1::{
-    AttachDocumentRequest, ConfirmMandateRequest, DecideCaseRequest, Document, GetCaseRequest,
-    OverrideDecisionRequest, RevokeMandateRequest, Statements, SubmitCaseRequest, Trip,
-    WithdrawCaseRequest,
+    AttachDocumentRequest, BatchSubmitCarsRequest, BatchUpdateCarsRequest, CarResults, CarUpdate,
+    ConfirmMandateRequest, DecideCaseRequest, Document, GetCaseRequest, OverrideDecisionRequest,
+    RevokeMandateRequest, Statements, Trip, WithdrawCaseRequest,
 };
 use tongguan_api::google::r#type::Date;
 use tongguan_certificate::Digest;
@@ -39,9 +39,27 @@ pub(super) async fn submit_case(
     address::SubmitCase(case_id): address::SubmitCase,
     context: PageContext,
 ) -> Page {
-    let call = build_submission(&context, validate_id(&case_id)?).await?;
-    context.send_idempotent_call(call).await?;
+    if let Some(update) = build_update(&context, validate_id(&case_id)?).await? {
+        ensure_car_succeeded(&context, context.send_idempotent_call(update).await?)?;
+    }
+
+    let submission = BatchSubmitCarsRequest {
+        case_ids: vec![case_id.clone()],
+        ..Default::default()
+    };
+    ensure_car_succeeded(&context, context.post_idempotent_change(&submission).await?)?;
     Ok(redirect_to(address::Car(case_id)))
+}
+
+fn ensure_car_succeeded(context: &PageContext, response: CarResults) -> Result<(), ApiError> {
+    let problem = response
+        .results
+        .into_iter()
+        .find_map(|result| result.problem);
+    problem.map_or(Ok(()), |problem| {
+        let refusal = context.request.locale().translate_problem(&problem);
+        Err(ApiError::Refused(refusal))
+    })
 }
 
 pub(super) async fn withdraw_case(
@@ -116,17 +134,22 @@ fn chosen_outcome(context: &PageContext) -> Outcome {
     }
 }
 
-/// Builds the submission with the facts of the form. Dates of the trip are merged into the stored trip, which is sent as a whole.
-async fn build_submission(
+/// Builds the update with the facts of the form; `None` if it has none. Dates of the trip are merged
+/// into the stored trip, which is sent as a whole.
+async fn build_update(
     context: &PageContext,
     case_id: &str,
-) -> Result<RestCall<SubmitCaseRequest>, ApiError> {
+) -> Result<Option<RestCall<BatchUpdateCarsRequest>>, ApiError> {
     let mut facts: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (field, text) in &context.request.fields {
         let name = field.strip_prefix(FACT_FIELD_PREFIX);
         if let Some(name) = name.filter(|_| !text.trim().is_empty()) {
             facts.entry(name).or_default().push(text.trim());
         }
+    }
+
+    if facts.is_empty() {
+        return Ok(None);
     }
 
     let mut declared = Map::new();
@@ -141,15 +164,19 @@ async fn build_submission(
         }
     }
 
-    let mut call = RestCall::new(&SubmitCaseRequest {
+    let update = CarUpdate {
         case_id: case_id.to_owned(),
         trip: (trip != Trip::default()).then_some(trip),
-        declared_facts: (!declared.is_empty()).then(|| to_struct(declared)),
+        facts: (!declared.is_empty()).then(|| to_struct(declared)),
+        ..Default::default()
+    };
+    let mut call = RestCall::new(&BatchUpdateCarsRequest {
+        cars: vec![update],
         ..Default::default()
     })?;
 
     // The stored trip stays JSON, because a message would drop the fields that only a newer gateway knows.
-    if let Some(Value::Object(trip)) = call.body.get_mut("trip") {
+    if let Some(Value::Object(trip)) = call.body.pointer_mut("/cars/0/trip") {
         let query = GetCaseRequest {
             case_id: case_id.to_owned(),
             ..Default::default()
@@ -159,7 +186,7 @@ async fn build_submission(
             trip.entry(field).or_insert_with(|| stored.clone());
         }
     }
-    Ok(call)
+    Ok(Some(call))
 }
 
 /// The field of the trip in which the API takes this fact; `None` for a fact that is declared.
@@ -291,7 +318,7 @@ mod tests {
         let mut trip = Trip::default();
         let date = trip_date_of_fact(&mut trip, "trip.registration_at_destination").unwrap();
         *date = parse_api_date("2026-03-02");
-        let request = SubmitCaseRequest {
+        let request = tongguan_api::clearance::v1::OpenCaseRequest {
             trip: Some(trip),
             ..Default::default()
         };

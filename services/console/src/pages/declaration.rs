@@ -232,6 +232,7 @@ fn read_declaration(
     };
     Ok(request.declaration.map(|declaration| ExportDeclaration {
         cars: cars.into_iter().map(declare_car).collect(),
+        accept_test: context.request.is_demo,
         ..declaration
     }))
 }

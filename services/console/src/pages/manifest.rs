@@ -163,6 +163,7 @@ pub(super) async fn verify_ship_manifest(
             qr_texts: texts,
             vins: vins.iter().map(ToString::to_string).collect(),
             side: side.into(),
+            accept_test: context.request.is_demo,
             ..Default::default()
         };
         let answer = context.gateway.call(&request_body).await?;

@@ -311,8 +311,15 @@ pub(super) async fn answer_form(_: address::Border, public: PublicContext, body:
         Ok(presented) => {
             let token = user.as_ref().map_or("", |_| &request.token);
             let gateway = public.console.api.client_for(request, token);
-            let found =
-                verify_certificate(&gateway, user.as_ref(), presented.clone(), &page.seen).await?;
+            let found = verify_certificate(
+                &gateway,
+                user.as_ref(),
+                presented.clone(),
+                &page.seen,
+                request.is_demo,
+            )
+            .await?;
+            page.seen.arriving = found.verification.side() == Side::Import;
             if found.is_finished() {
                 page.seen = TypedValues::default();
             } else if let (Presented::QrText(code), Some(_)) = (presented, &found.headline) {
@@ -344,6 +351,7 @@ async fn verify_certificate(
     user: Option<&User>,
     presented: Presented,
     seen: &TypedValues,
+    accept_test: bool,
 ) -> Result<VerificationResult, ApiError> {
     let car = v1::SeenOnCar {
         vin: seen.vin.clone(),
@@ -360,6 +368,7 @@ async fn verify_certificate(
         presented: Some(presented),
         seen: Some(car.clone()),
         side: side.into(),
+        accept_test,
         ..Default::default()
     };
 
@@ -367,10 +376,11 @@ async fn verify_certificate(
 
     let id = &verification.certificate_id;
     let is_customs_officer = user.is_some_and(|user| user.has_scope("clearance.customs"));
-    let check = if is_customs_officer && !seen.arriving && !id.is_empty() {
+    let check = if is_customs_officer && verification.side() != Side::Import && !id.is_empty() {
         let body = CheckCertificateRequest {
             certificate_id: id.clone(),
             seen: Some(car),
+            accept_test,
         };
         let check = gateway.call(&body).await;
         default_if_refused(check.map(Some))?

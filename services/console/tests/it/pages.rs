@@ -9,7 +9,7 @@ use crate::{SCRIPT_INJECTION, test_env};
 fn cases(call: &str) -> (u16, Value) {
     let case = json!({
         "caseId": "c-1", "vin": "LSVTGD014N0000001", "destination": "KZ", "state": "CASE_STATE_NEEDS_INFORMATION",
-        "exporter": { "name": SCRIPT_INJECTION }, "reference": SCRIPT_INJECTION, "next": [{ "rpc": "SubmitCase" }, { "rpc": "DecideCase" }],
+        "exporter": { "name": SCRIPT_INJECTION }, "reference": SCRIPT_INJECTION, "next": [{ "rpc": "BatchSubmitCars" }, { "rpc": "DecideCase" }],
         "trip": { "departure": { "year": 2026, "month": 3, "day": 20 } },
         "decision": {
             "outcome": "OUTCOME_NEEDS_INFORMATION",
@@ -74,7 +74,7 @@ async fn case_page_offers_only_the_actions_of_the_role() {
 async fn case_reopened_for_changed_evidence_can_be_submitted_again() {
     let env = test_env(Config::default(), |_| {
         let case = json!({
-            "caseId": "c-1", "state": "CASE_STATE_NEEDS_INFORMATION", "next": [{ "rpc": "SubmitCase" }],
+            "caseId": "c-1", "state": "CASE_STATE_NEEDS_INFORMATION", "next": [{ "rpc": "BatchSubmitCars" }],
             "decision": { "outcome": "OUTCOME_READY" }, "suspendedBecause": "the car was mortgaged",
         });
         (200, case)
@@ -113,8 +113,10 @@ async fn entered_trip_date_is_merged_into_the_existing_trip() {
     let calls = env.calls.lock().unwrap();
     let (_, _, sent) = calls
         .iter()
-        .find(|(call, ..)| call.ends_with(":submit"))
+        .find(|(call, ..)| call.ends_with(":batchUpdate"))
         .unwrap();
+    let sent = &sent["cars"][0];
+    assert!(calls.last().unwrap().0.ends_with(":batchSubmit"));
     assert_eq!(
         sent["trip"]["arrival"],
         json!({ "year": 2026, "month": 4, "day": 2 })
@@ -122,7 +124,7 @@ async fn entered_trip_date_is_merged_into_the_existing_trip() {
     assert_eq!(sent["trip"]["departure"]["day"], 20);
     // The trip of the API has no day of payment.
     assert_eq!(
-        sent["declaredFacts"],
+        sent["facts"],
         json!({ "vehicle.seats": 5.0, "trip.payment_date": "2026-02-27" })
     );
 }
@@ -164,7 +166,7 @@ async fn fact_that_the_rules_could_not_read_can_be_corrected() {
         let facts = json!(["facts.vehicle.damage: must be of type set, not a bool"]);
         let reason = json!({ "ruleId": "INVALID_FIELDS", "weight": "WEIGHT_ASKS", "textEn": "one field is wrong", "facts": facts });
         let decision = json!({ "outcome": "OUTCOME_NEEDS_INFORMATION", "reasons": [reason] });
-        let next = json!([{ "rpc": "SubmitCase" }]);
+        let next = json!([{ "rpc": "BatchSubmitCars" }]);
         (
             200,
             json!({ "caseId": "c-1", "decision": decision, "next": next }),
@@ -177,9 +179,11 @@ async fn fact_that_the_rules_could_not_read_can_be_corrected() {
     let form = Request::post("/console/cases/c-1/submit").header("cookie", env.signed_in().await);
     env.send(form, "fact%3Avehicle.damage=none").await;
     let calls = env.calls.lock().unwrap();
-    let sent = calls.iter().find(|(call, ..)| call.ends_with(":submit"));
+    let sent = calls
+        .iter()
+        .find(|(call, ..)| call.ends_with(":batchUpdate"));
     assert_eq!(
-        sent.unwrap().2["declaredFacts"],
+        sent.unwrap().2["cars"][0]["facts"],
         json!({ "vehicle.damage": [] })
     );
 }

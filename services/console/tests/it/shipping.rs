@@ -223,7 +223,7 @@ async fn unknown_police_status_is_shown_as_a_task_not_as_a_ban_or_an_input() {
             { "name": "exporter.credit_state" },
         ]);
         let decision = json!({ "reasons": [reason], "missingFacts": facts });
-        let next = json!([{ "rpc": "SubmitCase" }]);
+        let next = json!([{ "rpc": "BatchSubmitCars" }]);
         let task =
             json!({ "state": "TASK_STATE_TO_DO", "action": "TASK_ACTION_RECORD_POLICE_STATUS" });
         (

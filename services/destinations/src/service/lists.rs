@@ -36,6 +36,11 @@ impl Service {
         Ok(self.store.count_confirmed_publications().await?)
     }
 
+    /// True if a loss of this service's data is not acknowledged.
+    pub(crate) async fn has_lost_data(&self) -> Result<bool, Error> {
+        Ok(self.store.has_lost_data().await?)
+    }
+
     /// Markets, sorted by code.
     pub(crate) async fn list_markets(
         &self,

@@ -75,6 +75,10 @@ impl Store {
         Ok(count.unsigned_abs())
     }
 
+    pub(crate) async fn has_lost_data(&self) -> Result<bool, storage::Error> {
+        Ok(!storage::losses::list(&self.db).await?.is_empty())
+    }
+
     /// Counts proposals and confirmations. A publication changes in no other way.
     pub(crate) async fn count_signatures(&self) -> Result<usize, storage::Error> {
         const SQL: &str = "select count(*) + count(nullif(confirmed_by, '')) from publications";

@@ -148,7 +148,7 @@ fn find_method(name: &str) -> Option<&'static ApiMethod> {
 
 /// Returns the method that supplies a fact of a case, and the field in its request.
 fn find_method_and_field_supplying_fact(fact: &str) -> (&'static str, &'static str) {
-    const DEFAULT_SUPPLIER: (&str, &str) = ("SubmitCase", "declaredFacts");
+    const DEFAULT_SUPPLIER: (&str, &str) = ("BatchUpdateCars", "cars.facts");
 
     // Each line is `pattern|method|field`. A pattern that ends in a dot matches a whole group, and the longest one wins.
     let matches_fact =

@@ -1,6 +1,8 @@
 cli-doctor-public-port = public port
 cli-doctor-admin-port = operators' port
 cli-doctor-issuer-name = certificate issuer's name
+cli-doctor-issuer = certificate issuer
+cli-doctor-simulated-issuer = SIMULATED: a certificate in which an authority took part is a test certificate, which customs stops. A company's own statements need no change. On a real platform, name the issuer and set clearance.service.simulated = false
 cli-doctor-restored-copy = this is a restored copy, and it issues no certificates, because the original may still do so: stop the original, then run tongguan restore --original-is-stopped
 cli-doctor-issuing = issue of certificates
 cli-doctor-records = maintenance records

@@ -1,6 +1,8 @@
 cli-doctor-public-port = общий порт
 cli-doctor-admin-port = порт операторов
 cli-doctor-issuer-name = имя издателя сертификатов
+cli-doctor-issuer = издатель сертификатов
+cli-doctor-simulated-issuer = СИМУЛЯЦИЯ: сертификат с участием госоргана считается тестовым, и таможня его остановит. Собственных заявлений компании это не касается. На настоящей платформе задайте имя издателя и clearance.service.simulated = false
 cli-doctor-restored-copy = это восстановленная копия, и она не выдаёт сертификаты, так как их может выдавать оригинал: остановите оригинал и выполните tongguan restore --original-is-stopped
 cli-doctor-issuing = выдача сертификатов
 cli-doctor-records = записи о ремонте

@@ -1,6 +1,8 @@
 cli-doctor-public-port = 公共端口
 cli-doctor-admin-port = 运维端口
 cli-doctor-issuer-name = 证书签发方名称
+cli-doctor-issuer = 证书签发方
+cli-doctor-simulated-issuer = 模拟：有主管部门参与的证书均为测试证书，海关会拦截。企业自述的证书不受影响。真实平台请设置签发方名称，并设置 clearance.service.simulated = false
 cli-doctor-restored-copy = 这是恢复的副本。原系统可能仍在签发证书，因此副本不签发：请先停止原系统，再运行 tongguan restore --original-is-stopped
 cli-doctor-issuing = 证书签发
 cli-doctor-records = 维修记录

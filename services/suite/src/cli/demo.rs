@@ -17,6 +17,7 @@ use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::evidence::colour_from_code;
 
 use super::clear::ensure_all_answered;
+use super::files::ROOT_KEY_FILE;
 use super::report_args::ReportArgs;
 use super::serve::console;
 use super::{CommandError, files, load_settings, output, succeed_if};
@@ -339,14 +340,14 @@ impl DemoArgs {
     fn example_commands(&self, env: &DemoEnv, dossier: &Dossier) -> String {
         let program = program_name();
         let started = &env.started;
+        let certificates = self.folder.join("certificates").display().to_string();
 
         format!(
             "  token   TONGGUAN_ACCESS__ISSUER_KEY='{}' {program} token --role exporter --tenant {} --organisation {}\n  \
-               verify  {program} verify {}/FILE --server http://{} --at {}",
+               verify  {program} verify {certificates}/FILE --vin VIN --root {certificates}/{ROOT_KEY_FILE} --accept-test --server http://{} --at {}",
             started.settings.issuer_key().display(),
             env.tenant,
             dossier.exporter.code,
-            self.folder.join("certificates").display(),
             started.process.address(),
             env.clock.now().format(&Rfc3339).unwrap_or_default(),
         )
@@ -434,7 +435,9 @@ mod tests {
         let cases = client.list_cases(request).await.unwrap().into_inner().cases;
         assert_eq!(cases.len(), 1, "{cases:?}");
 
-        let verify = verify.replace("FILE", &format!("{}.png", dossiers[0].name));
+        let verify = verify
+            .replace("FILE", &format!("{}.png", dossiers[0].name))
+            .replace("VIN", &dossiers[0].vehicle.vin);
         let Command::Verify(verify) = parse_command(&verify) else {
             panic!("{commands}");
         };

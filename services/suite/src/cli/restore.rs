@@ -10,15 +10,15 @@ use clap::Args;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tongguan_clearance::restored::{
-    ask_for_next_numbers, check_all_cars_again, continue_with_new_log_key, lift_hold_after_loss,
-    needs_preparation_after_loss, record_preparation_after_loss, resume_issuing, set_log_in_doubt,
-    suspend_issuing,
+    ask_for_next_numbers, check_all_cars_again, continue_with_new_log_key, hold_after_loss,
+    lift_hold_after_loss, needs_preparation_after_loss, record_preparation_after_loss,
+    resume_issuing, set_log_in_doubt, suspend_issuing,
 };
 use tongguan_language::Language;
 use tongguan_runtime::Installation as _;
 use tongguan_runtime::cli::LanguageArgs;
 use tongguan_runtime::format_error_chain;
-use tongguan_runtime::lost_data::{MANUAL, marker};
+use tongguan_runtime::lost_data::{MANUAL, marker, record_loss};
 use tongguan_storage::{Database, losses, process_mark};
 use tongguan_vocabulary::{Clock, is_from_future};
 
@@ -50,12 +50,14 @@ pub(super) struct RestoreArgs {
     /// Restore everything but the damaged files, and name these. A damaged database is never left out.
     #[arg(long, requires = "folder", conflicts_with = "check")]
     skip_damaged: bool,
-    /// Confirm that you have entered again what was lost. This ends the warnings, and old backups expire again.
+    /// Confirm that you have entered again what was lost. Clearance then vouches for certificates again, and old backups expire again.
+    ///
+    /// Every restore needs this.
     #[arg(long, conflicts_with = "folder")]
     acknowledge_loss: bool,
     /// Record that you have restored the databases with your own tools, such as a snapshot or a point-in-time recovery.
     ///
-    /// Stop the services first. Clearance then gives no good verdict until --acknowledge-loss.
+    /// Stop the services first.
     #[arg(
         long,
         group = "source",
@@ -105,6 +107,7 @@ impl RestoreArgs {
             &migrate_and_check_databases(&settings, &roles, &clock, language).await,
             language,
         )?;
+        record_restore_as_loss(&settings, &roles, &clock).await?;
         if has_clearance {
             let database = Box::pin(prepare_clearance(
                 &settings,
@@ -121,7 +124,7 @@ impl RestoreArgs {
         }
 
         output::print_line(text!(language, "cli-restore-done"));
-        print_entries_to_repeat(&roles, language);
+        print_way_on(&roles, language);
         if has_clearance && !self.original_is_stopped {
             output::print_line(text!(language, "cli-restore-held-back"));
         }
@@ -250,7 +253,8 @@ async fn prepare_clearance(
     Ok(database)
 }
 
-fn print_entries_to_repeat(roles: &[Role], language: Language) {
+/// Says what to enter again, and how the hold ends.
+fn print_way_on(roles: &[Role], language: Language) {
     output::print_line(&text!(language, "cli-restore-enter-again", manual = MANUAL));
     for &role in roles {
         output::print_line(&format!(
@@ -258,6 +262,12 @@ fn print_entries_to_repeat(roles: &[Role], language: Language) {
             describe_lost_entries(role, language)
         ));
     }
+
+    output::print_line(if roles.contains(&Role::Clearance) {
+        text!(language, "cli-restore-held")
+    } else {
+        text!(language, "cli-restore-peer-held")
+    });
 }
 
 fn describe_failed_restore(
@@ -302,7 +312,7 @@ async fn migrate_and_check_databases(
 
     for &role in roles {
         // An older program may have made the backup. No other process uses the copy yet.
-        if let Err(error) = adopt_database(settings, role, clock).await {
+        if let Err(error) = backup::open_and_migrate(settings, role).await {
             let part = text!(language, "cli-doctor-database", role = role.name());
             faults.push(format!("{part}: {}", format_error_chain(&error)));
         }
@@ -328,16 +338,24 @@ async fn allow_issuing(settings: &Settings, language: Language) -> Result<(), Co
     Ok(())
 }
 
-/// Migrates a restored database, and gives it its marker. If it takes the place of a newer SQLite file, that is a loss.
-async fn adopt_database(
+/// Records that these migrated databases lack whatever happened after their copy was made. Clearance
+/// then vouches for no certificate until the operator acknowledges the loss.
+async fn record_restore_as_loss(
     settings: &Settings,
-    role: Role,
+    roles: &[Role],
     clock: &Clock,
-) -> tongguan_storage::Result<()> {
-    let database = backup::open_and_migrate(settings, role).await?;
-    process_mark::settle_losses(&database).await?;
-    marker::record_loss_if_ahead(settings, role, &database, clock.now()).await?;
-    marker::advance(settings, role, &database).await;
+) -> Result<(), CommandError> {
+    for &role in roles {
+        let database = open_existing_database(settings, role).await?;
+        if role == Role::Clearance {
+            hold_after_loss(&database).await?;
+        }
+        record_loss(settings, role, &database, clock.now()).await?;
+
+        // These come last, because they end the alarm of the markers.
+        process_mark::settle_losses(&database).await?;
+        marker::advance(settings, role, &database).await;
+    }
     Ok(())
 }
 

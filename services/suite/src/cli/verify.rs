@@ -19,26 +19,27 @@ use tongguan_border::{BorderFacts, Decision, IssuerReach, Reason, Severity, deci
 use tongguan_certificate::verify::VerifyOptions;
 use tongguan_certificate::{Digest, Report, SeenOnCar, Sources, Timestamp, Verdict, verify};
 use tongguan_language::Language;
-use tongguan_language::headline::{Headline, HeadlineKind};
+use tongguan_language::headline::Headline;
 use tongguan_runtime::config::Loaded;
 use tongguan_vocabulary::Clock;
 
 use self::certificate_input::{extract_certificate_from_credential, read_presented_certificate};
 pub(super) use self::print::age_in_words;
 pub(super) use self::trust::IssuerClient;
-use self::trust::{IssuerAnswer, TrustData, read_root_key};
+use self::trust::{IssuerAnswer, OnlineCheck, ROOT_KEY_GIVEN, TrustData, read_root_key};
 use super::{CommandError, output};
 use crate::Settings;
 
 /// Help text about the exit codes.
 const EXIT_CODES: &str = "\
 Exit codes:
-- 0: the decision is RELEASE, or CHECK FIRST for a doubt; also for a test certificate, unless --refuse-test is given
-- 1: the decision is STOP, as for REVOKED, OTHER_CAR, USED, EXPIRED or MALFORMED
+- 0: the decision is RELEASE; that needs --root and --vin
+- 1: the decision is STOP, as for REVOKED, OTHER_CAR, USED, EXPIRED, MALFORMED or a test certificate
 - 2: wrong usage, or input that cannot be read
 - 3: the issuer could not be reached
 - 4: the decision is CHECK FIRST, and the car must wait: the check is incomplete (COULD_NOT_CHECK, STALE_STATUS), or something is
   unsettled, such as an open difference or another destination
+- 5: the decision is CHECK FIRST for a doubt: a person must look, as when no VIN was compared or --root is missing
 
 With --json the result is printed on standard output for every exit code. With exit code 2 or 3, nothing was verified.
 The JSON then has the verdict COULD_NOT_CHECK, the reason input_unreadable or issuer_unreachable, and a field named error.";
@@ -59,7 +60,7 @@ pub(super) struct VerifyArgs {
     bundle: Option<PathBuf>,
     /// File with the issuer's root key in hexadecimal, from a source other than the server or the bundle.
     ///
-    /// Without it, the root key from the server or the bundle is trusted.
+    /// Without it, the root key comes from the server or the bundle, and the decision is never RELEASE.
     #[arg(long, value_name = "FILE")]
     root: Option<PathBuf>,
     /// Address of the issuer; by default `server.listen` of the configuration. Not used with --bundle.
@@ -77,6 +78,7 @@ pub(super) struct VerifyArgs {
     /// Where the car is: leaving China, or arriving in the destination country.
     ///
     /// A used certificate stops a car that leaves China. On arrival, it shows that the car is recorded as exported.
+    /// The --token of an office abroad always means import.
     #[arg(long, value_enum, default_value_t)]
     side: BorderSide,
     /// Greatest accepted age of the status list, such as 12h or 3d; the issuer's own limit also applies.
@@ -88,9 +90,9 @@ pub(super) struct VerifyArgs {
     /// Signed statement of sources (NAME.sources), which says who stands behind each fact; online, the issuer is asked.
     #[arg(long, value_name = "FILE")]
     sources: Option<PathBuf>,
-    /// Refuse a test certificate with exit code 1, and with 4 if only the issuer could tell that it is none.
+    /// Judge a test certificate like a real one, instead of stopping it. Never use this for real cars.
     #[arg(long)]
-    refuse_test: bool,
+    accept_test: bool,
     /// Language of the sentences: en, zh or ru. Codes, JSON and the causes of errors stay English.
     #[arg(long, value_name = "LANGUAGE")]
     lang: Option<Language>,
@@ -195,9 +197,6 @@ struct Verification {
     /// What stands against the certificate beyond its verdict; absent if nothing does, or the issuer was not asked.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<clearance::LicenceBatchWarning>,
-    /// Why `--refuse-test` does not let a good certificate pass.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    refused: Option<TestRefusal>,
     /// What to do with the car.
     #[serde(serialize_with = "serialize_decision")]
     decision: Decision,
@@ -210,36 +209,11 @@ fn serialize_decision<S: Serializer>(
     encode_decision(decision).serialize(serializer)
 }
 
-#[derive(Clone, Copy, Serialize)]
-#[serde(rename_all = "snake_case")]
-enum TestRefusal {
-    TestCertificate,
-    TestNotChecked,
-}
-
 impl Verification {
     /// `None` if the signature is not valid.
     fn to_headline(&self) -> Option<Headline> {
         let record = self.report.record.as_ref()?;
         Some(read_headline(self.headline.as_ref(), record.simulated))
-    }
-}
-
-impl TestRefusal {
-    fn to_reason(self) -> Reason {
-        match self {
-            Self::TestCertificate => Reason::TestRefused,
-            Self::TestNotChecked => Reason::TestNotChecked,
-        }
-    }
-}
-
-fn find_test_refusal(report: &Report, headline: Option<HeadlineKind>) -> Option<TestRefusal> {
-    match headline? {
-        _ if !report.verdict.allows_passage() => None,
-        HeadlineKind::Test => Some(TestRefusal::TestCertificate),
-        HeadlineKind::NoAuthorityKnown => Some(TestRefusal::TestNotChecked),
-        _ => None,
     }
 }
 
@@ -269,7 +243,7 @@ impl VerifyArgs {
     }
 
     /// Verifies the certificate with the files of `--bundle`, or else with its issuer, and prints the result. Fails unless the
-    /// car may pass.
+    /// decision is RELEASE.
     async fn verify_and_print(self, settings: &Settings) -> Result<(), CommandError> {
         let language = self.lang.filter(|_| !self.json).unwrap_or_default();
         let presented = read_presented_certificate(&self.certificate)?;
@@ -280,10 +254,6 @@ impl VerifyArgs {
             .transpose()?;
         let now = Timestamp::from(self.verification_time()?);
         let is_for_now = self.at.is_none();
-        let side = match self.side {
-            BorderSide::Export => tongguan_certificate::Side::Export,
-            BorderSide::Import => tongguan_certificate::Side::Import,
-        };
         let seen_on_car = SeenOnCar {
             vin: self.car.vin,
             colour: self.car.colour,
@@ -307,24 +277,31 @@ impl VerifyArgs {
                 IssuerClient::connect(&super::server_url(self.server.clone(), settings), settings)?;
             let mut trust = issuer.fetch_trust_data(root).await?;
             let certificate = extract_certificate_from_credential(presented, &trust.bundle)?;
+            let check = OnlineCheck {
+                side: self.side.into(),
+                token: self.token.as_deref(),
+                seen: &seen_on_car,
+                accepts_test: self.accept_test,
+            };
             let issuer_answer = issuer
-                .verify_online(
-                    &certificate,
-                    &mut trust,
-                    now,
-                    side,
-                    self.token.as_deref(),
-                    &seen_on_car,
-                )
+                .verify_online(&certificate, &mut trust, now, check)
                 .await;
             (trust, certificate, issuer_answer)
         };
 
+        // The issuer knows on which side the office of the token is.
+        let response = issuer_answer.response.as_deref();
+        let side = response
+            .map_or_default(clearance::Verification::side)
+            .max(self.side.into());
         let options = VerifyOptions {
             status: trust.status.as_ref(),
             live: issuer_answer.live,
             seen: Some(&seen_on_car),
-            side,
+            side: match side {
+                clearance::Side::Import => tongguan_certificate::Side::Import,
+                _ => tongguan_certificate::Side::Export,
+            },
             max_age: self.max_age,
             ..VerifyOptions::default()
         };
@@ -344,15 +321,16 @@ impl VerifyArgs {
             .zip(certified_vehicle)
             .map(|(bytes, vehicle)| vehicle.photograph == Some(Digest::of(&bytes)));
 
-        let response = issuer_answer.response.as_deref();
         let reach = match (response, &self.bundle) {
             (Some(_), _) => IssuerReach::Answered,
             (None, Some(_)) => IssuerReach::NotAsked,
             (None, None) => IssuerReach::Silent,
         };
-        let mut facts = BorderFacts::from_report(&report, self.side.into(), reach, response);
-        let refused = find_test_refusal(&report, facts.headline).filter(|_| self.refuse_test);
-        facts.remarks.extend(refused.map(TestRefusal::to_reason));
+        let mut facts = BorderFacts::from_report(&report, side, reach, response);
+        facts.accepts_test |= self.accept_test;
+        if trust.root_key != ROOT_KEY_GIVEN && report.record.is_some() {
+            facts.remarks.push(Reason::RootNotChosen);
+        }
         if photograph_matches == Some(false) {
             facts.remarks.push(Reason::OtherPhotograph);
         }
@@ -376,7 +354,6 @@ impl VerifyArgs {
                 .map(|condition| print::choose_translation(condition, language))
                 .collect(),
             warnings: issuer_answer.warnings,
-            refused,
             decision,
             root_key: trust.root_key,
             sources_signed_at: statement.as_ref().map(|statement| statement.issued_at),
@@ -392,7 +369,8 @@ impl VerifyArgs {
         }
 
         match verification.decision.severity() {
-            Severity::Note | Severity::Doubt => Ok(()),
+            Severity::Note => Ok(()),
+            Severity::Doubt => Err(CommandError::Doubtful),
             Severity::Unsettled => Err(CommandError::Inconclusive),
             Severity::Stop => Err(CommandError::No),
         }

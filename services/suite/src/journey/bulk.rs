@@ -1,8 +1,5 @@
-//! Takes many cars of one exporter and destination through all steps, with one batch call per step.
+//! Takes many cars of one exporter and destination through all steps, with batch calls where there are any.
 
-use pbjson_types::Struct;
-use serde::Deserialize;
-use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::CaseState;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
@@ -28,24 +25,31 @@ impl Actors {
         watcher: &CaseWatcher,
         cars: Vec<Dossier>,
     ) -> Result<Vec<String>, JourneyError> {
-        let Some(first) = cars.first().cloned() else {
+        let Some(first) = cars.first() else {
             return Ok(Vec::new());
         };
         let mut requests = BatchRequests::default();
-        for car in cars {
-            requests.add_dossier(car);
+        for car in &cars {
+            requests.add_dossier(car.clone());
         }
 
-        let mut journey = self.start_journey(&first);
+        let mut journey = self.start_journey(first);
         journey
             .register_vehicles_in_bulk(requests.registration)
             .await?;
         journey
             .submit_inspections_in_bulk(requests.inspection)
             .await?;
-        let case_ids = journey.file_cases_in_bulk(requests.filing).await?;
 
-        let ids = || case_ids.iter().filter(|id| !id.is_empty());
+        let mut case_ids = Vec::with_capacity(cars.len());
+        for car in &cars {
+            journey.dossier = car;
+            case_ids.push(journey.prepare_case().await?);
+        }
+        journey.dossier = first;
+        let ids = || case_ids.iter().flatten();
+        journey.submit_cars(&Vec::from_iter(ids().cloned())).await?;
+
         // Under load, a call to a peer can time out. That parks its case only until the next attempt.
         let mut undecided = UNDECIDED.to_vec();
         if first
@@ -73,9 +77,9 @@ impl Actors {
             .into_iter();
         watcher.forget_cases(ids());
 
-        let final_state = |id: &String| match id.as_str() {
-            "" => "NOT_FILED",
-            _ => final_states.next().map_or("LOST", state_name),
+        let final_state = |id: &Option<String>| match id {
+            None => "NOT_FILED",
+            Some(_) => final_states.next().map_or("LOST", state_name),
         };
         Ok(case_ids
             .iter()
@@ -90,20 +94,11 @@ impl Actors {
 struct BatchRequests {
     registration: registry::BatchRegisterVehiclesRequest,
     inspection: inspection::BatchSubmitInspectionsRequest,
-    filing: clearance::BatchFileCasesRequest,
 }
 
 impl BatchRequests {
-    /// Adds a car to the requests for registration, inspection and filing.
+    /// Adds a car to the requests for registration and inspection.
     fn add_dossier(&mut self, dossier: Dossier) {
-        self.filing.cases.push(clearance::CaseFiling {
-            vin: dossier.vehicle.vin.clone(),
-            destination: dossier.destination,
-            trip: dossier.trip,
-            declared_facts: Struct::deserialize(dossier.facts).ok(),
-            documents: dossier.documents,
-            reference: dossier.name.clone(),
-        });
         self.registration.vehicles.push(dossier.vehicle);
         self.registration.known.push(registry::KnownFacts {
             history: None,
@@ -161,31 +156,5 @@ impl Journey<'_> {
             .await;
         self.response_or_record_refusal("BatchSubmitInspections", response)
             .map(drop)
-    }
-
-    /// Files all cases. Returns their IDs in order; an ID is empty if no case was opened.
-    async fn file_cases_in_bulk(
-        &mut self,
-        mut request: clearance::BatchFileCasesRequest,
-    ) -> Result<Vec<String>, JourneyError> {
-        let count = request.cases.len();
-        request.request_id = format!("{}-file", self.dossier.name);
-        request.exporter = Some(self.dossier.exporter.clone());
-
-        let response = self
-            .clearance_client()
-            .batch_file_cases(long_request(&self.actors.exporter_token, request))
-            .await;
-        let filed = self
-            .response_or_record_refusal("BatchFileCases", response)?
-            .unwrap_or_default();
-
-        let mut ids: Vec<String> = filed
-            .results
-            .into_iter()
-            .map(|result| result.case_id)
-            .collect();
-        ids.resize(count, String::new());
-        Ok(ids)
     }
 }

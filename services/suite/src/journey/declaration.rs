@@ -48,6 +48,6 @@ pub(crate) async fn build_declaration(
         commodity_code: data.commodity_code,
         quantity: vins.len() as u32,
         cars: vins.iter().map(declare_car).collect(),
-        refuse_test: false,
+        accept_test: true,
     })
 }

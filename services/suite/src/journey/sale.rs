@@ -83,6 +83,11 @@ impl Actors {
         }
         if sale.progress >= Progress::Submitted {
             journey.submit_cars(&case_ids).await?;
+            for case_id in &case_ids {
+                journey
+                    .poll_until_case_leaves_states(case_id, &UNDECIDED)
+                    .await?;
+            }
         }
         if sale.progress >= Progress::Licensed {
             journey.license_and_invoice(&case_ids).await?;
@@ -241,28 +246,12 @@ impl Actors {
         require_all_cars("BatchAttachScans", response).map(drop)
     }
 
-    fn trade_client(&self) -> ExportTradeClient<Channel> {
+    pub(super) fn trade_client(&self) -> ExportTradeClient<Channel> {
         ExportTradeClient::new(self.trade.clone())
     }
 }
 
 impl Journey<'_> {
-    async fn submit_cars(&mut self, case_ids: &[String]) -> Result<(), JourneyError> {
-        let request = clearance::BatchSubmitCarsRequest {
-            case_ids: case_ids.to_vec(),
-            ..Default::default()
-        };
-        let request = long_request(&self.actors.exporter_token, request);
-        let response = self.actors.trade_client().batch_submit_cars(request).await;
-        require_all_cars("BatchSubmitCars", response)?;
-
-        for case_id in case_ids {
-            self.poll_until_case_leaves_states(case_id, &UNDECIDED)
-                .await?;
-        }
-        Ok(())
-    }
-
     async fn license_and_invoice(&mut self, case_ids: &[String]) -> Result<(), JourneyError> {
         if !self.license_cases(&Vec::from_iter(case_ids)).await? {
             return Ok(());
@@ -324,13 +313,9 @@ fn require_all_cars(
         .results
         .into_iter()
         .map(|result| match result.problem {
-            Some(problem) => Err(JourneyError::Refused(vec![Refusal {
-                step,
-                code: String::new(),
-                reason: problem.reason().as_str_name().to_owned(),
-                message: problem.message,
-                fields: Vec::new(),
-            }])),
+            Some(problem) => Err(JourneyError::Refused(vec![Refusal::from_problem(
+                step, problem,
+            )])),
             None => Ok(result.case_id),
         })
         .collect()

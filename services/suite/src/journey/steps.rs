@@ -15,12 +15,14 @@ use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_certificate::verify::VerifyOptions;
 use tongguan_certificate::{Algorithm, PublicKey, StatusList, Timestamp, TrustBundle, verify};
 use tongguan_rpc::Channel;
-use tonic::Code;
+use tonic::{Code, Status};
 
-use super::{IssuedCertificate, Journey, JourneyError, UNCERTIFIED, UNDECIDED, step_failure_error};
+use super::{
+    IssuedCertificate, Journey, JourneyError, Refusal, UNCERTIFIED, UNDECIDED, step_failure_error,
+};
 use crate::answer::plan_application;
 use crate::authority::simulated_licence_request;
-use crate::client::with_bearer;
+use crate::client::{is_refusal, long_request, with_bearer};
 
 /// Timeout for a change of a case.
 const STATE_TIMEOUT: Duration = Duration::from_secs(20);
@@ -219,6 +221,13 @@ impl Journey<'_> {
 
     /// Opens the case, attaches the documents and submits. Returns the case's ID if a case was opened.
     pub(super) async fn file_case(&mut self) -> Result<Option<String>, JourneyError> {
+        let case_id = self.prepare_case().await?;
+        self.submit_cars(case_id.as_slice()).await?;
+        Ok(case_id)
+    }
+
+    /// Opens the case and attaches the documents. Returns the case's ID if a case was opened.
+    pub(super) async fn prepare_case(&mut self) -> Result<Option<String>, JourneyError> {
         let dossier = self.dossier;
         let mut client = self.clearance_client();
         let token = self.actors.exporter_token.clone();
@@ -248,15 +257,33 @@ impl Journey<'_> {
             self.response_or_record_refusal("AttachDocument", response)?;
         }
         self.upload_document_files(&case.case_id).await?;
-
-        let request = clearance::SubmitCaseRequest {
-            request_id: format!("{}-submit", dossier.name),
-            case_id: case.case_id.clone(),
-            ..Default::default()
-        };
-        let response = client.submit_case(with_bearer(&token, request)).await;
-        self.response_or_record_refusal("SubmitCase", response)?;
         Ok(Some(case.case_id))
+    }
+
+    /// Submits the cars of these cases, and notes each that is refused.
+    pub(super) async fn submit_cars(&mut self, case_ids: &[String]) -> Result<(), JourneyError> {
+        const STEP: &str = "BatchSubmitCars";
+        let Some(first_case_id) = case_ids.first() else {
+            return Ok(());
+        };
+
+        let request = clearance::BatchSubmitCarsRequest {
+            request_id: format!("{first_case_id}-submit"),
+            case_ids: case_ids.to_vec(),
+        };
+        let request = long_request(&self.actors.exporter_token, request);
+        let response = self.actors.trade_client().batch_submit_cars(request).await;
+        let submitted = self.response_or_record_refusal(STEP, response)?;
+
+        let results = submitted.unwrap_or_default().results;
+        for problem in results.into_iter().filter_map(|result| result.problem) {
+            let code = Code::from(problem.code);
+            if !is_refusal(code) {
+                return Err(step_failure_error(STEP, Status::new(code, problem.message)));
+            }
+            self.refusals.push(Refusal::from_problem(STEP, problem));
+        }
+        Ok(())
     }
 
     /// Waits until the case has left the `transient_states` states.

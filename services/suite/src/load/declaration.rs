@@ -107,6 +107,7 @@ impl Customs {
             let request = pb::ReserveCertificateRequest {
                 certificate_id: car.certificate_id.clone(),
                 movement: number.to_owned(),
+                accept_test: true,
                 ..Default::default()
             };
             let reservation = self
@@ -117,6 +118,7 @@ impl Customs {
             let request = pb::ConsumeCertificateRequest {
                 certificate_id: car.certificate_id.clone(),
                 reservation_id: reservation.into_inner().reservation_id,
+                accept_test: true,
                 ..Default::default()
             };
             let started_at = Instant::now();

@@ -38,7 +38,7 @@ pub async fn run_manifest_scenario(
             .iter()
             .map(|certificate| certificate.qr_text.clone())
             .collect(),
-        vins: Vec::new(),
+        accept_test: true,
         ..Default::default()
     };
     let baseline =
@@ -51,7 +51,10 @@ pub async fn run_manifest_scenario(
         async move {
             let response = client.verify_manifest(Request::new(request)).await;
             // A refused valid certificate is a wrong answer.
-            let all_valid = response_or_code(response)?.all_valid;
+            let lines = response_or_code(response)?.lines;
+            let all_valid = lines
+                .iter()
+                .all(|line| line.verdict() == pb::Verdict::Valid);
             all_valid.then_some(()).ok_or(Code::DataLoss)
         }
     };

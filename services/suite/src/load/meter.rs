@@ -27,7 +27,7 @@ struct CallTimes {
 /// Waiting times of one method.
 #[derive(Debug, Clone, Serialize)]
 pub struct LatencyStats {
-    /// The method, such as `SubmitCase`.
+    /// The method, such as `OpenCase`.
     pub method: String,
     /// Number of calls, including failed ones.
     pub calls: usize,

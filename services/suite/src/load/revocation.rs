@@ -67,6 +67,7 @@ pub async fn run_revocation_scenario(
             let request = pb::CheckCertificateRequest {
                 certificate_id: certificate.certificate_id.clone(),
                 seen: None,
+                accept_test: true,
             };
             let check = client
                 .check_certificate(with_bearer(&customs_token, request))

@@ -134,7 +134,10 @@ impl Client<'_> {
                 json!({ "agentCode": AGENT.organisation }),
             ),
 
-            Action::Submit => (platform.case_path(":submit"), json!({})),
+            Action::Submit => (
+                "/v1/cars:batchSubmit".to_owned(),
+                json!({ "caseIds": [platform.case_id] }),
+            ),
             Action::WithdrawCase => (platform.case_path(":withdraw"), reason),
             Action::Permit => (platform.case_path(":decide"), permission),
             Action::RecordLicence => (

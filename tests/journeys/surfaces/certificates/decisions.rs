@@ -6,7 +6,9 @@ use tongguan_access::{Grant, Role};
 use super::{Adversity, Border, Call, CertifiedCar, DECLARATION};
 use crate::browser::Session;
 use crate::corrections::car::Car;
-use crate::platform::{AUTHORITY, CUSTOMS, EXPORTER, TO_KAZAKHSTAN, text, today};
+use crate::platform::{
+    AUTHORITY, CUSTOMS, EXPORTER, TO_KAZAKHSTAN, person, refusal_of, text, today,
+};
 
 const EXPORT: &str = "export";
 const IMPORT: &str = "import";
@@ -77,7 +79,10 @@ impl CertifiedCar<'_> {
         exit_code: i32,
     ) -> bool {
         let (platform, vin) = (self.platform, self.car.vin());
-        let token = self.mint_foreign_token(country);
+        let token = match side {
+            IMPORT => self.mint_foreign_token(country),
+            _ => platform.mint_token(person("port", "ma", Role::CustomsOfficer)),
+        };
         let api_side = format!("SIDE_{}", side.to_uppercase());
 
         let request = json!({ "qrText": self.qr_text, "side": api_side, "seen": { "vin": vin }, "country": country });
@@ -145,6 +150,23 @@ async fn all_surfaces_follow_a_car_from_china_to_its_arrival() {
         .assert_decision(IMPORT, "STOP NOT_EXPORTED", 1)
         .await;
 
+    // An office abroad that states no side is on the importing one.
+    let (abroad, vin) = (certified.mint_foreign_token("KZ"), certified.car.vin());
+    let options = ["--vin", vin, "--token", &abroad];
+    let (exit_code, output) = platform
+        .verify_in_terminal(&certified.qr_text, &options)
+        .await;
+    assert!(
+        exit_code == 1 && output.starts_with("NOT_EXPORTED"),
+        "{output}"
+    );
+
+    // Anybody can sign under the issuer's name.
+    let (exit_code, output) = platform
+        .run_verify(&certified.qr_text, &["--vin", vin])
+        .await;
+    assert!(exit_code == 5 && output.contains("UNPROVEN"), "{output}");
+
     certified.clear().await;
     certified.assert_decision(EXPORT, "STOP USED", 1).await;
     certified.assert_decision(IMPORT, "RELEASE", 0).await;
@@ -170,7 +192,7 @@ async fn all_surfaces_weigh_what_was_recorded_after_the_use() {
             "CHECK_FIRST OPEN_DIFFERENCE",
             4,
         ),
-        (Adversity::FloodInLaterReport, "CHECK_FIRST FINDINGS", 0),
+        (Adversity::FloodInLaterReport, "CHECK_FIRST FINDINGS", 5),
     ] {
         let mut certified = CertifiedCar::new(&border).await;
         certified.clear().await;
@@ -242,11 +264,11 @@ async fn page_offers_no_reservation_for_a_mistyped_vin() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn reservation_for_another_declaration_than_the_licences_is_released() {
+async fn licence_is_reserved_for_one_declaration_only() {
     let border = Border::start().await;
     let platform = &border.platform;
     let mut cars = Vec::new();
-    for _ in 0..4 {
+    for _ in 0..3 {
         let mut car = Car::take_on(platform, TO_KAZAKHSTAN).await;
         car.submit().await;
         cars.push(car);
@@ -266,7 +288,7 @@ async fn reservation_for_another_declaration_than_the_licences_is_released() {
     platform
         .post(EXPORTER, &format!("{batch}:submit"), json!({}))
         .await;
-    let licence = json!({ "licenceNumber": "26-65-700001", "issuer": "商务厅", "issued": today(), "quantity": 4 });
+    let licence = json!({ "licenceNumber": "26-65-700001", "issuer": "商务厅", "issued": today(), "quantity": 3 });
     platform
         .post(AUTHORITY, &format!("{batch}:recordLicence"), licence)
         .await;
@@ -279,25 +301,20 @@ async fn reservation_for_another_declaration_than_the_licences_is_released() {
             .await;
         certified.push(CertifiedCar::from_car(&border, car).await);
     }
-    let [first, same, other, unreserved] = &certified[..] else {
+    let [first, same, unreserved] = &certified[..] else {
         unreachable!()
     };
     same.call(":reserve", json!({ "movement": DECLARATION }))
         .await;
-    other
-        .call(":reserve", json!({ "movement": "940220260000000002" }))
-        .await;
+    let second = json!({ "movement": "940220260000000002" });
+    let refusal = unreserved.call(":reserve", second).await;
+    assert_eq!(refusal_of(&refusal), "DECLARATION_REFUSED");
 
     first.clear().await;
 
     // The officer has no organisation, and its verification still knows its own reservation.
     for (car, decision, next_call) in [
         (same, "RELEASE", "ConsumeCertificate"),
-        (
-            other,
-            "STOP RESERVED_FOR_OTHER_DECLARATION",
-            "ReleaseReservation",
-        ),
         (unreserved, "CHECK_FIRST LICENCE_USED", "ReserveCertificate"),
     ] {
         for call in [Call::Verify, Call::Check] {

@@ -319,9 +319,6 @@ pub struct Case {
     /// When the exporter is next reminded of the deregistration.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub remind_at: Option<OffsetDateTime>,
-    /// Operation of the last submission.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub operation: Option<Uuid>,
     /// Time of the first submission.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub submitted_at: Option<OffsetDateTime>,
@@ -346,15 +343,6 @@ pub struct Case {
     pub created_at: OffsetDateTime,
     /// When it last changed.
     pub updated_at: OffsetDateTime,
-}
-
-/// Result of filing one case together with others. A repeated request returns the same result.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FilingOutcome {
-    /// The case.
-    pub case: Uuid,
-    /// The operation that gathers evidence and decides.
-    pub operation: Uuid,
 }
 
 impl Case {
@@ -424,7 +412,6 @@ impl Case {
             settled_questions: BTreeSet::new(),
             inspection_to_confirm: String::new(),
             remind_at: None,
-            operation: None,
             submitted_at: None,
             submitted_on: None,
             applied_on: None,
@@ -517,16 +504,10 @@ impl Case {
     }
 
     /// Submits the case. From here on the worker gathers evidence and decides.
-    pub fn submit(
-        &mut self,
-        operation: Uuid,
-        now: OffsetDateTime,
-        today: Date,
-    ) -> Result<(), IllegalTransition> {
+    pub fn submit(&mut self, now: OffsetDateTime, today: Date) -> Result<(), IllegalTransition> {
         self.apply_event(Event::Submit)?;
         self.remember_submission();
         self.confirm_mandate_in_force();
-        self.operation = Some(operation);
         self.submitted_at = self.submitted_at.or(Some(now));
         self.submitted_on = Some(today);
         Ok(())

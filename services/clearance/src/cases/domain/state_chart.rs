@@ -142,7 +142,7 @@ const fn transition(from: State, event: Event, to: State) -> Transition {
 /// Who triggers an event, and the RPC; empty if the service triggers it itself.
 const fn actor_and_rpc_of(event: Event) -> (Actor, &'static str) {
     match event {
-        Event::Submit => (Actor::Exporter, "SubmitCase"),
+        Event::Submit => (Actor::Exporter, "BatchSubmitCars"),
         Event::Withdraw => (Actor::Exporter, "WithdrawCase"),
         Event::Deregister => (Actor::Exporter, "RecordDeregistration"),
         Event::OfficerReady | Event::OfficerRefused | Event::Reinstate => {
@@ -404,7 +404,7 @@ mod tests {
         assert_eq!(
             refused.describe_allowed_transitions(),
             [
-                "SUBMIT → SUBMITTED (SubmitCase)",
+                "SUBMIT → SUBMITTED (BatchSubmitCars)",
                 "WITHDRAW → WITHDRAWN (WithdrawCase)"
             ]
         );

@@ -193,7 +193,7 @@ impl Cases {
     }
 
     /// Tells the registry of a case's mandates before the caller's next call. After a failure the worker does so.
-    pub(super) async fn publish_mandates_now(&self, tenant: &Tenant, id: Uuid) {
+    pub(crate) async fn publish_mandates_now(&self, tenant: &Tenant, id: Uuid) {
         let publishing = async {
             match self.store.find_unpublished_mandate(tenant, id).await? {
                 Some(unpublished) => self.publish_mandates(&unpublished).await,

@@ -12,12 +12,11 @@ use tongguan_vocabulary::FieldFault;
 use super::documents;
 use crate::cases::domain::case::{DeclaredFacts, Exporter, Trip};
 use crate::cases::domain::{State, checks};
-use crate::cases::service::bulk_filing::CaseFiling;
+use crate::cases::service::NewCaseData;
 use crate::cases::service::requests::{
     AttachDocumentRequest, OpenCaseRequest, WithdrawCaseRequest,
 };
 use crate::cases::service::requests::{ConfirmMandateRequest, RevokeMandateRequest};
-use crate::cases::service::{NewCaseData, SubmitCaseInput};
 use crate::cases::store::list::CaseFilter;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid, text_or_empty};
 
@@ -30,10 +29,6 @@ const MAX_DECLARATION_NUMBER_CHARS: usize = 64;
 
 /// Entry modes of the fact schema.
 const ENTRY_MODES: [&str; 5] = ["sea", "land", "air", "rail", "own_wheels"];
-/// Maximum number of cases filed in one request.
-const MAX_CASES: usize = 200;
-/// Maximum number of documents per case in such a request.
-const MAX_DOCUMENTS: usize = 50;
 /// Maximum number of declared facts per case.
 const MAX_FACTS: usize = 200;
 /// Maximum length of the caller's own reference, in characters.
@@ -95,7 +90,7 @@ fn decode_exporter(violations: &mut Violations, message: pb::Exporter) -> Option
     })
 }
 
-fn decode_trip(violations: &mut Violations, message: pb::Trip) -> Trip {
+pub(crate) fn decode_trip(violations: &mut Violations, message: pb::Trip) -> Trip {
     const MAX_VALUE_USD: u64 = 1_000_000_000;
 
     let mode = message.entry_mode;
@@ -242,87 +237,6 @@ pub(crate) fn decode_attach_document(
         document: violations.finish_with(document)?,
         replaces,
     })
-}
-
-pub(crate) fn decode_submit_case(
-    message: pb::SubmitCaseRequest,
-) -> Result<(String, SubmitCaseInput), Invalid> {
-    let mut violations = Violations::default();
-    let request_id = decode_request_id(&mut violations, message.request_id);
-    let submission = SubmitCaseInput {
-        id: decode_uuid(&mut violations, "case_id", &message.case_id),
-        etag: message.etag,
-        trip: message.trip.map(|trip| decode_trip(&mut violations, trip)),
-        declared: decode_declared_facts(&mut violations, message.declared_facts),
-    };
-    violations.finish()?;
-    Ok((request_id, submission))
-}
-
-/// Cases to file: each VIN as given, with the decoded case or its errors.
-pub(crate) type CaseFilings = Vec<(String, Result<CaseFiling, Invalid>)>;
-
-pub(crate) fn decode_file_cases(
-    message: pb::BatchFileCasesRequest,
-) -> Result<(String, Exporter, CaseFilings), Invalid> {
-    let mut violations = Violations::default();
-    let request_id = decode_request_id(&mut violations, message.request_id);
-    let exporter = violations
-        .required("exporter", message.exporter)
-        .and_then(|exporter| decode_exporter(&mut violations, exporter));
-    let count = message.cases.len();
-    violations.check((1..=MAX_CASES).contains(&count), "cases", || {
-        FieldFault::wrong_count(
-            count,
-            1,
-            MAX_CASES,
-            format!("has {count} cases, 1 to {MAX_CASES} are allowed"),
-        )
-    });
-    let exporter = violations.finish_with(exporter)?;
-
-    let filings = message
-        .cases
-        .into_iter()
-        .map(|filing| (filing.vin.clone(), decode_filing(filing)))
-        .collect();
-    Ok((request_id, exporter, filings))
-}
-
-fn decode_filing(message: pb::CaseFiling) -> Result<CaseFiling, Invalid> {
-    let mut violations = Violations::default();
-    let vin = violations.parse("vin", &message.vin);
-    let destination = violations.parse("destination", &message.destination);
-    let trip = decode_trip(&mut violations, message.trip.unwrap_or_default());
-    let declared = decode_declared_facts(&mut violations, message.declared_facts);
-
-    let count = message.documents.len();
-    violations.check(count <= MAX_DOCUMENTS, "documents", || {
-        FieldFault::too_many(
-            MAX_DOCUMENTS,
-            format!("has {count} documents, at most {MAX_DOCUMENTS} are allowed"),
-        )
-    });
-    let mut documents = Vec::with_capacity(count);
-    for (index, document) in message.documents.into_iter().enumerate() {
-        let at = format!("documents[{index}]");
-        documents.extend(documents::decode_document_at(
-            &mut violations,
-            &at,
-            document,
-        ));
-    }
-    let reference = decode_reference(&mut violations, message.reference);
-
-    let filing = vin.zip(destination).map(|(vin, destination)| CaseFiling {
-        vin,
-        destination,
-        trip,
-        declared,
-        documents,
-        reference,
-    });
-    violations.finish_with(filing)
 }
 
 pub(crate) fn decode_withdraw_case(

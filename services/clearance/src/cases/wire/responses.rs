@@ -4,23 +4,19 @@ use std::fmt::Display;
 
 use time::Duration;
 use tongguan_api::clearance::v1 as pb;
-use tongguan_api::common::v1::{ErrorReason, Operation, Problem, operation};
+use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_rpc::wire;
 use tongguan_vocabulary::{StreamCursor, day_in_china};
-use uuid::Uuid;
 
 use crate::cases::domain::Document;
 use crate::cases::domain::case::MandateState;
-use crate::cases::domain::case::{
-    Case, Exporter, FilingOutcome, OverrideProposal, RetryWait, Trip,
-};
+use crate::cases::domain::case::{Case, Exporter, OverrideProposal, RetryWait, Trip};
 use crate::cases::domain::correction::Correction;
 use crate::cases::domain::journal::JournalEntry;
 use crate::cases::domain::mandate::agent_of;
 use crate::cases::domain::state_chart::{State, TRANSITIONS, Transition};
 use crate::cases::service::Page;
 use crate::cases::store::events::EventRow;
-use crate::error::Error;
 use crate::wire::pages::page;
 use crate::wire::{encode_day, encode_partial_date, text_or_empty};
 
@@ -144,50 +140,6 @@ fn encode_retry_wait(parked: &RetryWait) -> Problem {
         message: format!("{} (attempt {})", parked.message, parked.attempts),
         metadata: parked.details.clone().into_iter().collect(),
         ..Problem::default()
-    }
-}
-
-/// Encodes the results of cases that were filed together.
-pub(crate) fn encode_filing_results(
-    vins: Vec<String>,
-    filed: Vec<Result<FilingOutcome, Error>>,
-) -> pb::BatchFileCasesResponse {
-    let result = |(vin, filed): (String, Result<FilingOutcome, Error>)| match filed {
-        Ok(filed) => pb::BatchFileCasesResult {
-            vin,
-            case_id: filed.case.to_string(),
-            operation: operation_name(filed.operation),
-            problem: None,
-        },
-        Err(error) => pb::BatchFileCasesResult {
-            vin,
-            problem: Some(tongguan_rpc::problem(&error)),
-            ..Default::default()
-        },
-    };
-    pb::BatchFileCasesResponse {
-        results: vins.into_iter().zip(filed).map(result).collect(),
-    }
-}
-
-fn operation_name(id: Uuid) -> String {
-    format!("operations/{id}")
-}
-
-/// The operation of a case that was just submitted.
-pub(crate) fn encode_operation(case: &Case) -> Operation {
-    Operation {
-        name: operation_name(case.operation.unwrap_or_default()),
-        state: operation::State::Running.into(),
-        result: format!("cases/{}", case.id),
-        // Unlike `submitted_at`, the time of this submission and not of the first one.
-        create_time: Some(wire::timestamp(case.updated_at)),
-        update_time: Some(wire::timestamp(case.updated_at)),
-        poll_after: Some(pbjson_types::Duration {
-            seconds: 0,
-            nanos: 200_000_000,
-        }),
-        ..Operation::default()
     }
 }
 

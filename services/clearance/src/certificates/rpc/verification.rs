@@ -25,13 +25,16 @@ pub(crate) async fn verify_certificate(
     request: pb::VerifyCertificateRequest,
 ) -> Result<pb::Verification, Error> {
     let country = choose_country(caller, &request.country)?;
-    let refuses_test = request.refuse_test;
+    let accepts_test = request.accept_test;
     let (presented, seen, side) = wire::decode_verify_request(request)?;
 
     let viewer = Viewer {
         caller,
-        side,
+        side: service
+            .choose_side(caller, side, country)
+            .unwrap_or_default(),
         country,
+        accepts_test,
     };
     let mut verified = service.verify_certificate(viewer, &presented, &seen).await;
     if let Some(caller) = caller {
@@ -41,9 +44,6 @@ pub(crate) async fn verify_certificate(
             .await;
     }
     service.add_background(&mut verified);
-    if refuses_test {
-        verified.refuse_if_test();
-    }
 
     let conditions = service.read_conditions(&mut verified).await;
     Ok(wire::encode_verification(
@@ -61,16 +61,12 @@ pub(crate) async fn verify_manifest(
     request: pb::VerifyManifestRequest,
 ) -> Result<pb::ManifestVerification, Error> {
     let country = choose_country(caller, &request.country)?;
-    let refuses_test = request.refuse_test;
     let request = wire::decode_manifest(request)?;
 
-    let mut manifest = service.verify_manifest(caller, country, request).await;
-    for line in &mut manifest.lines {
-        if let Some(caller) = caller {
+    let manifest = service.verify_manifest(caller, country, request).await;
+    if let Some(caller) = caller {
+        for line in &manifest.lines {
             service.alert_on_wrong_country(caller, line).await;
-        }
-        if refuses_test {
-            line.refuse_if_test();
         }
     }
 

@@ -51,6 +51,27 @@ impl Verification {
 }
 
 impl Verifications {
+    /// The side of the border on which a caller verifies. An office abroad cannot be on the exporting
+    /// side, where a car that Chinese customs never cleared is good.
+    pub(crate) fn choose_side(
+        &self,
+        caller: Option<&Caller>,
+        stated: Option<Side>,
+        country: Option<Country>,
+    ) -> Option<Side> {
+        let is_abroad = |country: Country| country.as_str() != "CN";
+        let is_office_abroad = caller.is_some_and(|caller| {
+            self.certificates.is_office_abroad(caller)
+                || caller.is_officer() && caller_country(caller).is_some_and(is_abroad)
+        });
+
+        if is_office_abroad || stated.is_none() && country.is_some_and(is_abroad) {
+            Some(Side::Import)
+        } else {
+            stated
+        }
+    }
+
     /// Tells the issuer and the exporter that an officer of another country has the certificate, once for each country.
     ///
     /// Only an officer's own token counts, because anybody can name a country in a request.

@@ -136,6 +136,7 @@ impl Verifications {
             caller: Some(caller),
             side: Side::Import,
             country: caller_country(caller),
+            accepts_test: false,
         };
         self.verify_certificate(viewer, presented, seen).await
     }

@@ -14,6 +14,7 @@ use tongguan_vocabulary::evidence::FindingKind;
 use super::Certificates;
 use super::conditions::has_conditions;
 use super::reservations::find_own_reservation;
+use super::sources::accepts_test;
 use super::standing::CertifiedCar;
 use crate::cases::domain::Case;
 use crate::cases::domain::blocker::{BlockerKind, find_registry_blockers};
@@ -137,16 +138,21 @@ impl Certificates {
         caller: &Caller,
         car: &CertifiedCar,
         comparisons: &[Comparison],
+        is_test_requested: bool,
     ) -> Result<BorderFacts, Error> {
         let issued = &car.issued;
         let signed = Certificate::from_cose(&issued.cose)?;
         let background = self.derive_background(&caller.tenant, &car.case, signed.record());
+        let accepts_test = accepts_test(is_test_requested, Some(caller), &caller.tenant);
+
+        let mut remarks = car.list_remarks();
+        if let Some(background) = background.as_ref().filter(|_| !accepts_test) {
+            remarks.extend(background.list_test_refusals());
+        }
         let headline = background.map_or_else(
             || read_headline(None, issued.simulated),
             |background| background.headline,
         );
-
-        let mut remarks = car.list_remarks();
         remarks.extend(car.list_caveats().list_reasons());
         remarks.extend((!headline.waivers.is_empty()).then_some(Reason::Waivers));
         let has_conditions = has_conditions(car.current.as_ref(), car.case.decision.as_ref());
@@ -184,6 +190,7 @@ impl Certificates {
             side: Side::Export,
             verdict,
             headline: Some(headline.kind),
+            accepts_test,
             car: car_match,
             issuer: IssuerReach::Answered,
             progress,

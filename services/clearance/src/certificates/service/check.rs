@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_border::{BorderFacts, is_mistyped_vin};
+use tongguan_border::{BorderFacts, Reason, is_mistyped_vin};
 use tongguan_certificate::{Certificate, Comparison, Condition, SeenOnCar};
 use uuid::Uuid;
 
-use super::border_facts::is_unconfirmed;
+use super::requests::CheckRequest;
 use super::sources::Background;
 use super::{Certificates, compare_with_car};
 use crate::cases::domain::Case;
@@ -37,8 +37,13 @@ impl Certificates {
     pub(crate) async fn check_certificate(
         self: &Arc<Self>,
         caller: &Caller,
-        (id, seen): (Uuid, SeenOnCar),
+        request: CheckRequest,
     ) -> Result<CustomsCheckResult, Error> {
+        let CheckRequest {
+            certificate_id: id,
+            seen,
+            accepts_test,
+        } = request;
         self.issuer.ensure_signing_not_blocked()?;
 
         let tenant = &caller.tenant;
@@ -59,7 +64,7 @@ impl Certificates {
 
         let signed = Certificate::from_cose(&car.issued.cose)?;
         let background = self.derive_background(tenant, &car.case, signed.record());
-        let facts = self.gather_border_facts(caller, &car, &comparisons)?;
+        let facts = self.gather_border_facts(caller, &car, &comparisons, accepts_test)?;
         let caveats = car.list_caveats();
         let conditions = self
             .list_conditions(tenant, car.current.as_ref(), car.case.decision)
@@ -67,7 +72,13 @@ impl Certificates {
         let issued = car.issued;
 
         let mut next = list_next_rpcs(&issued, caller);
-        if is_unconfirmed(&facts.remarks) {
+        let is_refused = facts.remarks.iter().any(|reason| {
+            matches!(
+                reason,
+                Reason::NotChecked | Reason::DataLost | Reason::TestRefused
+            )
+        });
+        if is_refused {
             next.retain(|rpc| !matches!(*rpc, "ReserveCertificate" | "ConsumeCertificate"));
         }
 

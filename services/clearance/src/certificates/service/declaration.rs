@@ -41,7 +41,9 @@ pub(crate) struct ExportDeclaration {
     pub(crate) commodity_code: String,
     pub(crate) quantity: u32,
     pub(crate) cars: Vec<DeclaredCar>,
-    pub(crate) refuses_test: bool,
+    /// The stored hashes of requests have the former name.
+    #[serde(rename = "refuses_test")]
+    pub(crate) accepts_test: bool,
 }
 
 #[derive(Debug, Clone, Serialize)]

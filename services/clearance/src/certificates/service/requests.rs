@@ -38,6 +38,13 @@ pub(crate) struct TakeBackExitRequest {
     pub(crate) reason: String,
 }
 
+/// Compares a certificate with the values `seen` on the car.
+pub(crate) struct CheckRequest {
+    pub(crate) certificate_id: Uuid,
+    pub(crate) seen: SeenOnCar,
+    pub(crate) accepts_test: bool,
+}
+
 /// Reserves a certificate for `duration`, for the customs declaration `movement`.
 pub(crate) struct ReserveRequest {
     pub(crate) request_id: String,
@@ -45,6 +52,7 @@ pub(crate) struct ReserveRequest {
     pub(crate) movement: String,
     pub(crate) duration: Duration,
     pub(crate) input: CustomsInput,
+    pub(crate) accepts_test: bool,
 }
 
 pub(crate) struct ConsumeRequest {
@@ -52,6 +60,7 @@ pub(crate) struct ConsumeRequest {
     pub(crate) certificate_id: Uuid,
     pub(crate) reservation_id: Uuid,
     pub(crate) input: CustomsInput,
+    pub(crate) accepts_test: bool,
 }
 
 pub(crate) struct ReleaseRequest {
@@ -85,6 +94,7 @@ pub(crate) struct ManifestRequest {
     pub(crate) qr_texts: Vec<String>,
     pub(crate) vins: Vec<String>,
     pub(crate) side: Option<Side>,
+    pub(crate) accepts_test: bool,
 }
 
 pub(crate) struct ExitRequest {

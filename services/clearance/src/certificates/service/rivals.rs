@@ -1,7 +1,7 @@
 //! A licence has one export declaration, and a declaration has one licence. Finds what stands
-//! against that: a declaration is stopped for it, and the calls for one car warn of it.
+//! against that, for a whole declaration and for one car.
 
-use tongguan_border::Reason;
+use tongguan_border::{Reason, Severity};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -67,7 +67,28 @@ impl Certificates {
         Ok(None)
     }
 
-    /// The warnings for a reservation that has just been made. None if it has ended since.
+    /// The conflicts of a move of this car under this declaration number.
+    pub(super) async fn list_conflicts(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        number: &str,
+    ) -> Result<Vec<Reason>, Error> {
+        let Some(batch) = self.find_batch_of(tenant, case).await? else {
+            return Ok(Vec::new());
+        };
+
+        let mut conflicts = self
+            .read_conflicts_within_licence(tenant, &batch, number)
+            .await?;
+        conflicts.extend(
+            self.find_conflict_with_other_licence(tenant, &batch, number)
+                .await?,
+        );
+        Ok(conflicts)
+    }
+
+    /// The doubts about a reservation that has just been made. None if it has ended since.
     pub(crate) async fn warn_after_reservation(
         &self,
         tenant: &Tenant,
@@ -79,27 +100,18 @@ impl Certificates {
                 .case_store
                 .find_cases_without_documents(tenant, &[issued.case])
                 .await?;
-            let reserved = cases.first().filter(|case| case.reserved_until.is_some());
-            let Some(batch) = self.find_batch_of(tenant, reserved).await? else {
-                return Ok(Vec::new());
-            };
-
-            let mut conflicts = self
-                .read_conflicts_within_licence(tenant, &batch, number)
-                .await?;
-            conflicts.extend(
-                self.find_conflict_with_other_licence(tenant, &batch, number)
-                    .await?,
-            );
-            Ok(conflicts)
+            match cases.first().filter(|case| case.reserved_until.is_some()) {
+                Some(reserved) => self.list_conflicts(tenant, reserved, number).await,
+                None => Ok(Vec::new()),
+            }
         };
-        reading.await.unwrap_or_else(|error| omit_warnings(&error))
+        select_doubts(reading.await)
     }
 
-    /// The warnings for an exit that has just been recorded.
+    /// The doubts about an exit that has just been recorded.
     pub(crate) async fn warn_after_exit(&self, tenant: &Tenant, case: &Case) -> Vec<Reason> {
         let reading = async {
-            match (self.find_batch_of(tenant, Some(case)).await?, &case.exit) {
+            match (self.find_batch_of(tenant, case).await?, &case.exit) {
                 (Some(batch), Some(exit)) => {
                     self.read_conflicts_within_licence(tenant, &batch, &exit.declaration)
                         .await
@@ -107,15 +119,11 @@ impl Certificates {
                 _ => Ok(Vec::new()),
             }
         };
-        reading.await.unwrap_or_else(|error| omit_warnings(&error))
+        select_doubts(reading.await)
     }
 
-    async fn find_batch_of(
-        &self,
-        tenant: &Tenant,
-        case: Option<&Case>,
-    ) -> Result<Option<Batch>, Error> {
-        match case.and_then(|case| case.batch) {
+    async fn find_batch_of(&self, tenant: &Tenant, case: &Case) -> Result<Option<Batch>, Error> {
+        match case.batch {
             Some(id) => Ok(self.licence_store.find_batch(tenant, id).await?),
             None => Ok(None),
         }
@@ -156,7 +164,12 @@ impl Certificates {
 }
 
 /// The step is stored already, so its call must not fail.
-fn omit_warnings(error: &Error) -> Vec<Reason> {
-    tracing::warn!(%error, "the other cars of a licence could not be read");
-    Vec::new()
+fn select_doubts(conflicts: Result<Vec<Reason>, Error>) -> Vec<Reason> {
+    let mut conflicts = conflicts
+        .inspect_err(
+            |error| tracing::warn!(%error, "the other cars of a licence could not be read"),
+        )
+        .unwrap_or_default();
+    conflicts.retain(|reason| reason.severity() == Severity::Doubt);
+    conflicts
 }

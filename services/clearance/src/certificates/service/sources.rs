@@ -4,8 +4,9 @@
 //! come later.
 
 use tongguan_access::Caller;
+use tongguan_border::Reason;
 use tongguan_certificate::{Certificate, Record, Sources, Statement};
-use tongguan_language::headline::Headline;
+use tongguan_language::headline::{Headline, HeadlineKind};
 use tongguan_vocabulary::Tenant;
 
 use super::Certificates;
@@ -20,6 +21,27 @@ pub(crate) struct Background {
     pub(crate) headline: Headline,
     pub(crate) sources: Sources,
     pub(crate) exporter_name: String,
+    /// True if it is a test certificate only because its issuer was simulated.
+    is_test_of_issuer: bool,
+}
+
+impl Background {
+    /// The reasons for which a caller who accepts no test certificate stops this one.
+    pub(super) fn list_test_refusals(&self) -> Vec<Reason> {
+        let is_test = self.headline.kind == HeadlineKind::Test;
+        [
+            (is_test, Reason::TestRefused),
+            (self.is_test_of_issuer, Reason::IssuerSimulated),
+        ]
+        .into_iter()
+        .filter_map(|(holds, reason)| holds.then_some(reason))
+        .collect()
+    }
+}
+
+/// True if the caller lets the test certificates of the tenant `owner` count like real ones.
+pub(super) fn accepts_test(is_requested: bool, caller: Option<&Caller>, owner: &Tenant) -> bool {
+    is_requested || owner.is_sandbox() && caller.is_some_and(|caller| caller.home_tenant() == owner)
 }
 
 impl Certificates {
@@ -46,15 +68,13 @@ impl Certificates {
         let in_authority = self.config.authorities.contains(tenant) && !tenant.is_sandbox();
         let sources = sources::certificate_sources(case, record, in_authority)?;
 
+        let headline =
+            sources::certificate_headline(tenant, case, record, &sources, !self.issuer.simulated);
+
         Some(Background {
             exporter_name: case.exporter.name.clone(),
-            headline: sources::certificate_headline(
-                tenant,
-                case,
-                record,
-                &sources,
-                !self.issuer.simulated,
-            ),
+            is_test_of_issuer: headline.kind == HeadlineKind::Test && !case.is_test(tenant),
+            headline,
             sources,
         })
     }

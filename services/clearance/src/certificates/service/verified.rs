@@ -8,7 +8,6 @@ use time::OffsetDateTime;
 use tongguan_access::Caller;
 use tongguan_border::Reason as BorderReason;
 use tongguan_certificate::{Condition, Live, Report, SeenOnCar, Side, VerifyOptions};
-use tongguan_language::headline::HeadlineKind;
 use tongguan_rpc::Tasks;
 use tongguan_vocabulary::{Clock, Country, Tenant};
 use uuid::Uuid;
@@ -19,7 +18,7 @@ use super::border_facts;
 use super::lookup::Lookup;
 use super::requests::ManifestRequest;
 use super::reservations::{find_own_reservation, office_name};
-use super::sources::Background;
+use super::sources::{Background, accepts_test};
 use super::standing::CertifiedCar;
 use crate::cases::domain::evidence::CarFinding;
 use crate::cases::service::callers::Callers;
@@ -77,20 +76,14 @@ impl ExportRecord {
     }
 }
 
-/// Why a caller who accepts no test certificates does not get a good verdict.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TestRefusal {
-    Test,
-    /// The signed flag is set, and the case that would tell a test from an exporter's statement could not be read.
-    NotChecked,
-}
-
 /// Who verifies a certificate, and where.
 #[derive(Clone, Copy)]
 pub(crate) struct Viewer<'a> {
     pub(crate) caller: Option<&'a Caller>,
     pub(crate) side: Side,
     pub(crate) country: Option<Country>,
+    /// The request's `accept_test`.
+    pub(crate) accepts_test: bool,
 }
 
 pub(crate) struct Verification {
@@ -117,7 +110,8 @@ pub(crate) struct Verification {
     pub(crate) alerts: Vec<CertificateAlert>,
     /// `None` until [`Verifications::add_background`] has added it.
     pub(crate) background: Option<Background>,
-    pub(crate) test_refusal: Option<TestRefusal>,
+    /// True if a test certificate counts like a real one for this viewer.
+    pub(crate) accepts_test: bool,
     /// True if the stored state could not be read, or was not trusted because a witness disagrees with the log.
     is_unreadable: bool,
     pub(crate) at: OffsetDateTime,
@@ -134,19 +128,6 @@ impl Verification {
     /// True if the stored state is too old or too incomplete for a good verdict.
     pub(crate) fn is_unconfirmed(&self) -> bool {
         border_facts::is_unconfirmed(&self.remarks)
-    }
-
-    /// Refuses a test certificate, and one that may be a test, for a caller who asked for that.
-    pub(crate) fn refuse_if_test(&mut self) {
-        let kind = self
-            .background
-            .as_ref()
-            .map(|background| background.headline.kind);
-        match kind {
-            Some(HeadlineKind::Test) => self.test_refusal = Some(TestRefusal::Test),
-            None if self.report.simulated => self.test_refusal = Some(TestRefusal::NotChecked),
-            _ => {}
-        }
     }
 }
 
@@ -204,6 +185,7 @@ impl Verifications {
             caller,
             side,
             country,
+            ..
         } = viewer;
         let Lookup {
             id,
@@ -254,6 +236,9 @@ impl Verifications {
             .and_then(|(caller, (owner, _))| self.act_as_importing_office(caller, owner))
             .map(|office| office_name(&office));
         let mut verified = Verification {
+            accepts_test: case
+                .as_ref()
+                .is_some_and(|(owner, _)| accepts_test(viewer.accepts_test, caller, owner)),
             caveats: Caveats::default(),
             findings: Vec::new(),
             remarks: Vec::new(),
@@ -270,7 +255,6 @@ impl Verifications {
             side,
             alerts: Vec::new(),
             background: None,
-            test_refusal: None,
             at: now,
         };
         verified.add_theft_and_destination_alerts(country);
@@ -328,6 +312,11 @@ impl Verifications {
         verified.caveats = car.list_caveats();
         verified.findings.clone_from(&car.findings);
         verified.remarks = car.list_remarks();
+        if let Some(background) = &verified.background
+            && !verified.accepts_test
+        {
+            verified.remarks.extend(background.list_test_refusals());
+        }
         if verified.caveats.is_stopped() {
             verified.alerts.push(CertificateAlert::OpenDifference);
         }
@@ -362,12 +351,18 @@ impl Verifications {
                 let silent_peers = silent_peers.clone();
                 let service = self.clone();
                 let caller = viewer.caller.cloned();
-                let Viewer { side, country, .. } = viewer;
+                let Viewer {
+                    side,
+                    country,
+                    accepts_test,
+                    ..
+                } = viewer;
                 self.tasks.run_to_completion(async move {
                     let viewer = Viewer {
                         caller: caller.as_ref(),
                         side,
                         country,
+                        accepts_test,
                     };
                     let nothing_seen = SeenOnCar::default();
                     let chunk: Vec<_> = chunk.into_iter().map(PresentedCertificate::Text).collect();
@@ -405,12 +400,15 @@ impl Verifications {
             qr_texts: texts,
             vins,
             side,
+            accepts_test,
         } = request;
+        let side = self.choose_side(caller, side, country);
 
         let viewer = Viewer {
             caller,
             side: side.unwrap_or_default(),
             country,
+            accepts_test,
         };
         let mut verifications = self.verify_in_parallel(viewer, texts).await;
         mark_cars_left_behind(&mut verifications);

@@ -142,7 +142,7 @@ fn decode_declaration(
         commodity_code: String::new(),
         quantity: message.quantity,
         cars: Vec::new(),
-        refuses_test: message.refuse_test,
+        accepts_test: message.accept_test,
     };
 
     if step.compares() || !message.exporter_code.is_empty() {

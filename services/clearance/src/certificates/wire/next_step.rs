@@ -41,7 +41,10 @@ pub(super) fn write_advice(
     warnings: &[pb::LicenceBatchWarning],
 ) -> String {
     const HINTS: [(Reason, &str); 4] = [
-        (Reason::TestRefused, "You have set refuse_test."),
+        (
+            Reason::TestRefused,
+            "To try the service with it, set accept_test.",
+        ),
         (
             Reason::Used,
             "Abroad, ask with SIDE_IMPORT. If your office cleared the car, CheckCertificate says whether RecordExit is due.",

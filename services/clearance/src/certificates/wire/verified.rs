@@ -20,7 +20,7 @@ use super::background::{encode_background, encode_conditions, encode_headline};
 use super::next_step;
 use crate::certificates::service::requests::{ArrivalRequest, ManifestRequest};
 use crate::certificates::service::verified::{
-    ExportRecord, ManifestCheck, PresentedCertificate, TestRefusal, Verification,
+    ExportRecord, ManifestCheck, PresentedCertificate, Verification,
 };
 use crate::certificates::wire::warnings::{encode_caveats, warn_of_mistyped_vin};
 use crate::wire::{decode_request_id, text_or_empty};
@@ -36,7 +36,7 @@ const MAX_QR_TEXTS: usize = 5_000;
 
 pub(crate) fn decode_verify_request(
     message: pb::VerifyCertificateRequest,
-) -> Result<(PresentedCertificate, SeenOnCar, Side), Invalid> {
+) -> Result<(PresentedCertificate, SeenOnCar, Option<Side>), Invalid> {
     use pb::verify_certificate_request::Presented;
     let mut violations = Violations::default();
     let presented = violations
@@ -46,7 +46,7 @@ pub(crate) fn decode_verify_request(
             Presented::Cose(cose) => PresentedCertificate::Cose(cose.to_vec()),
         });
     let seen = decode_observed_values(&mut violations, message.seen);
-    let side = decode_border_side(&mut violations, message.side).unwrap_or_default();
+    let side = decode_border_side(&mut violations, message.side);
     Ok((violations.finish_with(presented)?, seen, side))
 }
 
@@ -144,6 +144,7 @@ pub(crate) fn decode_manifest(
         qr_texts: texts,
         vins: message.vins,
         side,
+        accepts_test: message.accept_test,
     })
 }
 
@@ -200,20 +201,6 @@ fn summarise_verification(verified: &Verification) -> VerificationOutcome {
         findings: finding_codes(&verified.report),
     };
     let mut outcome = outcome.with_alerts(&verified.alerts);
-
-    // A used certificate counts too, because a manifest accepts it, and a reserved one, because it may be live again soon.
-    let is_genuine = matches!(
-        outcome.verdict,
-        pb::Verdict::Valid | pb::Verdict::Exported | pb::Verdict::Used | pb::Verdict::Reserved
-    );
-    if let Some(refusal) = verified.test_refusal.filter(|_| is_genuine) {
-        let (verdict, finding) = match refusal {
-            TestRefusal::Test => (pb::Verdict::UnknownIssuer, "test_certificate"),
-            TestRefusal::NotChecked => (pb::Verdict::CouldNotCheck, "test_not_checked"),
-        };
-        outcome.verdict = verdict;
-        outcome.findings.insert(0, finding.to_owned());
-    }
 
     if verified.is_unconfirmed()
         && matches!(outcome.verdict, pb::Verdict::Valid | pb::Verdict::Exported)
@@ -298,6 +285,7 @@ pub(crate) fn encode_verification(
     };
 
     let mut facts = BorderFacts::from_verification(&response);
+    facts.accepts_test = verified.accepts_test;
     facts.remarks.extend(verified.remarks);
     if let Some(record) = &report.record {
         facts.add_outcome(record.decision.outcome);
@@ -371,6 +359,7 @@ pub(crate) fn encode_manifest(
     let mut all_facts = list_facts_of_lines(&response, side, manifest.has_vins);
     for (facts, line) in all_facts.iter_mut().zip(manifest.lines) {
         facts.add_findings(&encode_findings(line.findings));
+        facts.accepts_test = line.accepts_test;
         facts.remarks.extend(line.remarks);
         if let Some(record) = &line.report.record {
             facts.add_outcome(record.decision.outcome);

@@ -39,17 +39,18 @@ impl TradeData {
         facts
     }
 
-    /// A case without a contract keeps the exporter's data with which it was opened.
+    /// The facts that the company and the contract have fields for.
     fn list_own_fields(&self) -> DeclaredFacts {
-        let Some(contract) = &self.contract else {
-            return DeclaredFacts::new();
-        };
-        let mut fields = contract.buyer_and_price_term_facts();
-        fields.extend(
-            self.company
-                .iter()
-                .flat_map(super::Company::to_declared_facts),
-        );
+        let mut fields = self
+            .company
+            .as_ref()
+            .map_or_default(super::Company::to_declared_facts);
+
+        match &self.contract {
+            Some(contract) => fields.extend(contract.buyer_and_price_term_facts()),
+            // An empty field of the company must not remove a fact with which the case was opened.
+            None => fields.retain(|_, value| !value.is_null()),
+        }
         fields
     }
 

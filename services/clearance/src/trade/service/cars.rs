@@ -40,11 +40,18 @@ pub(crate) struct CarUpdate {
     pub(crate) listed_price: Option<ListedPrice>,
     pub(crate) commodity_code: String,
     pub(crate) facts: DeclaredFacts,
+    /// Its commodity code is empty.
+    pub(crate) trip: Option<Trip>,
 }
 
 impl CarUpdate {
-    /// True if the update gives a decided car another commodity code or another fact.
-    fn changes_code_or_facts(&self, car: &Car) -> bool {
+    /// True if the update has a value that the rules read only at a submission.
+    fn has_judged_values(&self) -> bool {
+        !self.commodity_code.is_empty() || !self.facts.is_empty() || self.trip.is_some()
+    }
+
+    /// True if the update gives a decided car another commodity code, fact or trip.
+    fn changes_judged_values(&self, car: &Car) -> bool {
         let changes_code =
             !self.commodity_code.is_empty() && self.commodity_code != car.case.trip.commodity_code;
         let changes_fact = |(name, value): (&String, &serde_json::Value)| {
@@ -56,7 +63,13 @@ impl CarUpdate {
                 .or(car.case.declared.get(name));
             stated.map_or(!value.is_null(), |stated| stated != value)
         };
-        changes_code || self.facts.iter().any(changes_fact)
+        let stored_trip = Trip {
+            commodity_code: String::new(),
+            ..car.case.trip.clone()
+        };
+        let changes_trip = self.trip.as_ref().is_some_and(|trip| *trip != stored_trip);
+
+        changes_code || changes_trip || self.facts.iter().any(changes_fact)
     }
 }
 
@@ -207,7 +220,7 @@ impl Trade {
         })
     }
 
-    /// Changes price, commodity code or facts of several cars, and returns one result per car. One failure does not stop the
+    /// Changes price, commodity code, facts or trip of several cars, and returns one result per car. One failure does not stop the
     /// others.
     pub(crate) async fn update_cars(
         &self,
@@ -231,7 +244,7 @@ impl Trade {
         Ok(results)
     }
 
-    /// Stores the new price, commodity code and facts of one car. Code and facts can change only until the licence,
+    /// Stores the new values of one car. Commodity code, facts and trip can change only until the licence,
     /// and a price needs a contract. Returns the warnings about unreadable facts, and about a price that changes after the licence.
     async fn update_car(
         &self,
@@ -240,7 +253,7 @@ impl Trade {
         update: &CarUpdate,
     ) -> Result<Vec<SaleWarning>, Error> {
         let is_ready = car.case.state == State::Ready;
-        if !is_ready && (!update.commodity_code.is_empty() || !update.facts.is_empty()) {
+        if !is_ready && update.has_judged_values() {
             ensure_can_be_submitted(&car.case)?;
         }
         if update.price.is_some() && car.trade.contract.is_none() {
@@ -252,6 +265,13 @@ impl Trade {
 
         if let Some(contract) = &car.trade.contract {
             ensure_price_fits_currency(update.price, contract)?;
+            if update.trip.is_some() {
+                let description = "comes from the car's contract: change it with UpdateContract";
+                return Err(Error::invalid_field(
+                    "trip",
+                    FieldFault::contradictory(description),
+                ));
+            }
         }
         ensure_room_for_facts("facts", &car.trade.terms.facts, &update.facts)?;
 
@@ -267,7 +287,7 @@ impl Trade {
             }
             Ok(())
         };
-        if is_ready && update.changes_code_or_facts(car) {
+        if is_ready && update.changes_judged_values(car) {
             ensure_price_is_as_read(&car.trade.terms)?;
             self.reopen_updated_car(caller, &car.case).await?;
         }
@@ -277,6 +297,7 @@ impl Trade {
 
             terms.price = update.price.or(terms.price);
             terms.listed_price = update.listed_price.clone().or(terms.listed_price.take());
+            terms.trip = update.trip.clone().or(terms.trip.take());
             if !update.name.is_empty() {
                 terms.name.clone_from(&update.name);
             }
@@ -356,7 +377,6 @@ impl Trade {
         let idempotency = self
             .callers
             .idempotent_request(caller, "BatchSubmitCars", "", &());
-        let operation = self.ids.next();
         let today = self.clock.today_in_china();
 
         let id = car.case.id;
@@ -365,11 +385,15 @@ impl Trade {
             .find_obstacle_to_application(&caller.tenant, &car.case)
             .await?;
         let change = |case: &mut Case| {
-            case.reopen_for_submission(obstacle.as_ref(), today)?;
-            case.submit(operation, context.at, today)?;
+            case.reopen_for_submission(obstacle.as_ref())?;
+            case.submit(context.at, today)?;
             car.trade.fill_case(case);
+            if obstacle.is_some() {
+                // For a planned day that has passed, the case would be READY again with the same obstacle.
+                case.trip.application_date.take_if(|day| *day < today);
+            }
 
-            // A licence batch needs the commodity code, and it cannot be added once the case is READY.
+            // The rules and the licence batch need the commodity code.
             if case.trip.commodity_code.is_empty() {
                 return Err(Error::invalid_field(
                     "commodity_code",
@@ -379,10 +403,16 @@ impl Trade {
             Ok(AuditEvent::new("SUBMITTED"))
         };
 
-        self.case_store
+        let submitted = self
+            .case_store
             .change_case(&idempotency, &context, id, &change)
             .await?;
         self.wake_worker.notify_one();
+
+        // The submission has confirmed the agent's mandate.
+        if submitted.mandate_history.is_opened_by_agent {
+            self.cases.publish_mandates_now(&caller.tenant, id).await;
+        }
         Ok(())
     }
 }

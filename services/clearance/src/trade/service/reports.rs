@@ -244,6 +244,7 @@ impl Trade {
             return Err(Error::CertificateNotUsed);
         };
 
+        // The exporter only reports a step and releases no car, so a test certificate is accepted.
         // An interrupted earlier report may have reserved the certificate for this declaration already.
         let mut issued = self
             .certificates
@@ -256,6 +257,7 @@ impl Trade {
                 movement: declaration.to_owned(),
                 duration: RESERVATION_TIME,
                 input: CustomsInput::default(),
+                accepts_test: true,
             };
             issued = self
                 .certificates
@@ -271,6 +273,7 @@ impl Trade {
             certificate_id,
             reservation_id: reservation.id,
             input: CustomsInput::default(),
+            accepts_test: true,
         };
         self.certificates
             .consume_certificate(caller, request)

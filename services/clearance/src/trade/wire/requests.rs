@@ -15,7 +15,7 @@ use crate::cases::domain::exit::VehicleExit;
 use crate::cases::domain::{DocumentContent, DocumentKind, State};
 use crate::cases::wire::documents::decode_statements;
 use crate::cases::wire::paper_report::{ReportHeader, check_paper_report};
-use crate::cases::wire::requests::is_commodity_code;
+use crate::cases::wire::requests::{decode_trip, is_commodity_code};
 use crate::licences::domain::BatchState;
 use crate::licences::service::requests::LicenceInput;
 use crate::trade::domain::scan::Scan;
@@ -160,15 +160,30 @@ pub(crate) fn decode_car_updates(
     let mut updates = Vec::new();
     for (index, car) in message.cars.into_iter().take(MAX_CARS).enumerate() {
         let field = |name: &str| format!("cars[{index}].{name}");
+        let mut trip = car.trip.map(|trip| {
+            violations.within(format!("cars[{index}]"), |violations| {
+                decode_trip(violations, trip)
+            })
+        });
+        let code_of_trip = trip
+            .as_mut()
+            .map_or_default(|trip| std::mem::take(&mut trip.commodity_code));
+        let commodity_code = if car.commodity_code.is_empty() {
+            code_of_trip
+        } else {
+            decode_commodity_code(
+                &mut violations,
+                &field("commodity_code"),
+                &car.commodity_code,
+            )
+        };
+
         updates.push(CarUpdate {
             price_etag: car.price_etag,
             case_id: decode_uuid(&mut violations, &field("case_id"), &car.case_id),
             price: violations.optional_parse(&field("price"), &car.price),
-            commodity_code: decode_commodity_code(
-                &mut violations,
-                &field("commodity_code"),
-                &car.commodity_code,
-            ),
+            commodity_code,
+            trip,
             facts: decode_facts(&mut violations, &field("facts"), car.facts),
             name: violations.optional_text(&field("name"), &car.name, MAX_NAME_CHARS),
             listed_price: decode_listed_price(

@@ -80,7 +80,7 @@ impl CarPage {
     /// True if the user submits this case with the facts typed here. A car of a contract gets its facts from the contract.
     fn is_submitted_by_hand(&self) -> bool {
         self.car.contract_id.is_empty()
-            && self.case.allows("SubmitCase")
+            && self.case.allows("BatchSubmitCars")
             && self.layout.has_scope("clearance.submit")
     }
 

@@ -281,6 +281,7 @@ fn build_update(
 
     let is_unchanged = facts.is_empty() && price.is_empty() && code.is_empty();
     (!is_unchanged).then(|| CarUpdate {
+        trip: None,
         case_id: car.case_id.clone(),
         price: price.to_owned(),
         price_etag: shown_price_etag(context, car).to_owned(),

@@ -294,6 +294,7 @@ pub(super) async fn show_certificate(
         let request = CheckCertificateRequest {
             certificate_id: id.clone(),
             seen: None,
+            accept_test: context.request.is_demo,
         };
         context.gateway.call(&request).await?
     } else {

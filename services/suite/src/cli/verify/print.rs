@@ -9,8 +9,8 @@ use tongguan_language::findings::describe_finding;
 use tongguan_language::user_text::quote;
 use unicode_width::UnicodeWidthStr;
 
+use super::Verification;
 use super::trust::ROOT_KEY_GIVEN;
-use super::{TestRefusal, Verification};
 use crate::cli::{join_texts, output};
 use crate::report::pad_to_width;
 use crate::texts::{message, text};
@@ -21,9 +21,12 @@ fn describe_headline(verification: &Verification, language: Language) -> Vec<Str
         return Vec::new();
     };
 
-    let title = vec![headline.kind.describe(language)];
+    let mut title = headline.kind.describe(language);
+    if verification.root_key != ROOT_KEY_GIVEN {
+        title = text!(language, "cli-verify-unproven", headline = title);
+    }
     [
-        title,
+        vec![title],
         headline.notes(language),
         describe_findings(verification, language),
     ]
@@ -152,10 +155,6 @@ fn describe_verdict(verification: &Verification, language: Language) -> Vec<Stri
     let verdict = serde_json::to_value(report.verdict).unwrap_or_default();
     let verdict = verdict.as_str().unwrap_or_default();
     let mut lines = vec![format!("{verdict} ({})", report.reason.code())];
-    lines.extend(verification.refused.map(|refusal| match refusal {
-        TestRefusal::TestCertificate => text!(language, "cli-verify-test-refused").to_owned(),
-        TestRefusal::TestNotChecked => text!(language, "cli-verify-test-unchecked").to_owned(),
-    }));
     lines.extend(
         verification.warnings.iter().map(|warning| {
             tongguan_border::headline::translate_warning(warning, language).to_owned()

@@ -10,7 +10,7 @@ use tongguan_certificate::log::entry::split_bundle;
 use tongguan_certificate::log::tile::{Tile, WIDTH};
 use tongguan_certificate::verify::{CheckName, Outcome, VerifyOptions, extract_cose};
 use tongguan_certificate::{
-    Algorithm, Certificate, Live, PublicKey, Reason, Report, SeenOnCar, Side, Sources, StatusList,
+    Algorithm, Certificate, Live, PublicKey, Reason, Report, SeenOnCar, Sources, StatusList,
     Timestamp, TrustBundle, verify,
 };
 use tongguan_lists::read_text;
@@ -81,6 +81,14 @@ impl TrustData {
 pub(in crate::cli) struct IssuerClient {
     pub(in crate::cli) address: String,
     pub(in crate::cli) client: ExportClearanceClient<Channel>,
+}
+
+/// What a verifier tells the issuer beside the certificate.
+pub(super) struct OnlineCheck<'a> {
+    pub(super) side: clearance::Side,
+    pub(super) token: Option<&'a str>,
+    pub(super) seen: &'a SeenOnCar,
+    pub(super) accepts_test: bool,
 }
 
 /// The issuer's answer about a certificate; empty if the issuer was not asked or did not respond.
@@ -160,10 +168,14 @@ impl IssuerClient {
         presented: &[u8],
         trust: &mut TrustData,
         now: Timestamp,
-        side: Side,
-        token: Option<&str>,
-        seen: &SeenOnCar,
+        check: OnlineCheck<'_>,
     ) -> IssuerAnswer {
+        let OnlineCheck {
+            side,
+            token,
+            seen,
+            accepts_test,
+        } = check;
         let report = verify(presented, &trust.bundle, &VerifyOptions::default(), now);
         let (Some(record), Ok(cose)) = (report.record, extract_cose(presented)) else {
             // This is no certificate of the issuer, so there is nothing to ask.
@@ -194,10 +206,8 @@ impl IssuerClient {
                 engine_tail: seen.engine_tail.clone(),
                 battery_tail: seen.battery_tail.clone(),
             }),
-            side: match side {
-                Side::Export => clearance::Side::Export.into(),
-                Side::Import => clearance::Side::Import.into(),
-            },
+            side: side.into(),
+            accept_test: accepts_test,
             ..Default::default()
         };
         let request = match token {
@@ -221,7 +231,7 @@ impl IssuerClient {
             None if objections.contains(&Reason::Used) => Some(Live::Used),
             None => Some(Live::Unused),
         };
-        if side == Side::Import {
+        if side == clearance::Side::Import {
             // Older servers answer only for the exporting side, so `live` decides on the importing side.
             objections.retain(|reason| !SIDE_DEPENDENT_REASONS.contains(reason));
         }

@@ -77,7 +77,6 @@ impl Case {
             steps: _,
             retry_wait: _,
             remind_at: _,
-            operation: _,
             version: _,
             offices: _,
         } = self;

@@ -32,13 +32,10 @@ impl Case {
     pub fn reopen_for_submission(
         &mut self,
         obstacle: Option<&ChangeAfterDecision>,
-        today: time::Date,
     ) -> Result<(), IllegalTransition> {
         let Some(change) = obstacle.filter(|_| self.awaits_application()) else {
             return Ok(());
         };
-        // For a planned day that has passed, the case would be READY again with the same obstacle.
-        self.trip.application_date.take_if(|day| *day < today);
         self.reopen(change)
     }
 

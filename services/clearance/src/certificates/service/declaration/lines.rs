@@ -5,7 +5,6 @@ use tongguan_border::{
     BorderFacts, CarMatch, Progress, Reason, Verdict, decide_at_border, is_mistyped_vin,
 };
 use tongguan_certificate::{Live, MatchResult, SeenOnCar, VerifyOptions};
-use tongguan_language::headline::HeadlineKind;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
@@ -173,9 +172,12 @@ impl DeclarationCall<'_> {
                 .record_comparison(&mut car.issued.car, &comparisons, witness, 0);
         }
 
-        let mut facts = self
-            .service
-            .gather_border_facts(self.caller, &car, &comparisons)?;
+        let mut facts = self.service.gather_border_facts(
+            self.caller,
+            &car,
+            &comparisons,
+            self.request.declaration.accepts_test,
+        )?;
         let stage = self.place_in_declaration(&car, &mut facts);
         facts.remarks.extend(omission);
         if !is_mistyped
@@ -198,9 +200,6 @@ impl DeclarationCall<'_> {
 
         if stage.is_some() && named.certificate.is_some_and(|id| id != car.issued.id) {
             facts.remarks.push(Reason::Superseded);
-        }
-        if self.request.declaration.refuses_test && facts.headline == Some(HeadlineKind::Test) {
-            facts.remarks.push(Reason::TestRefused);
         }
 
         let caveats = car.list_caveats();
