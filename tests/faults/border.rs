@@ -1,5 +1,7 @@
 //! Customs at the border: a certificate is reserved and used once, and its car leaves the country.
 
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
+
 use std::time::Duration;
 
 use tongguan::client::with_bearer;
@@ -47,7 +49,7 @@ impl CustomsClient {
             accept_test: true,
             request_id: format!("{car}-{movement}"),
             certificate_id: issued.certificate_id.clone(),
-            movement: format!("{car}-{movement}"),
+            movement: invent_declaration_number(car, movement),
             hold: None,
             ..Default::default()
         };
@@ -83,7 +85,7 @@ impl CustomsClient {
             request_id: format!("{car}-exit"),
             case_id,
             date: Some(wire::date(self.clock.today_in_china().into())),
-            declaration_number: format!("{car}-first"),
+            declaration_number: invent_declaration_number(car, "first"),
             ..Default::default()
         };
         client
@@ -91,4 +93,10 @@ impl CustomsClient {
             .await
             .map(drop)
     }
+}
+
+/// Eighteen digits that differ from car to car, and from movement to movement.
+fn invent_declaration_number(car: &str, movement: &str) -> String {
+    let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one((car, movement));
+    format!("940220260{:09}", hash % 1_000_000_000)
 }

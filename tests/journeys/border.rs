@@ -5,7 +5,7 @@ use tongguan_access::Role;
 use tongguan_api::clearance::v1 as clearance;
 
 use crate::test_server::TestServer;
-use crate::verified::{NOW, VerifierEnv, assert_output};
+use crate::verified::{DOUBT, NOW, VerifierEnv, assert_output};
 
 /// Verifies over REST, as the page at `/` does.
 async fn verify_over_rest(test_server: &TestServer, request: Value) -> Value {
@@ -54,7 +54,7 @@ async fn genuine_certificate_of_another_car_is_reported_as_other_car() {
         .concat();
         assert_output(
             env.run_verify(&picture, NOW, &same),
-            0,
+            DOUBT,
             "Genuine, and the car agrees.",
         );
     }
@@ -74,7 +74,7 @@ async fn certificate_already_used_for_export_is_accepted_at_the_importing_border
     let reserve = clearance::ReserveCertificateRequest {
         accept_test: true,
         certificate_id: issued.certificate_id.clone(),
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         ..Default::default()
     };
     let reserve = test_server.request_as(Role::CustomsOfficer, reserve);
@@ -95,13 +95,20 @@ async fn certificate_already_used_for_export_is_accepted_at_the_importing_border
 
     let (code, output) = env.run_verify(&issued.qr_text, NOW, &import);
     assert!(output.starts_with("EXPORTED (exported)\n"), "{output}");
-    assert_output((code, output), 0, "under declaration “D-1”\n");
+    assert_output(
+        (code, output),
+        DOUBT,
+        "under declaration “310120260000000001”\n",
+    );
     assert_output(env.verify_online(&issued.qr_text), 1, "USED (used)\n");
 
     let request = json!({"qrText": issued.qr_text, "side": "SIDE_IMPORT"});
     let response = verify_over_rest(test_server, request).await;
     assert_eq!(response["verdict"], "VERDICT_EXPORTED");
-    assert_eq!(response["export"]["declarationNumber"], "D-1");
+    assert_eq!(
+        response["export"]["declarationNumber"],
+        "310120260000000001"
+    );
 
     let picture = format!(
         "{}.png",

@@ -1,6 +1,7 @@
 //! A correction adds to the record, and hides nothing.
 
 mod actions;
+mod against_the_record;
 mod arrivals;
 pub(crate) mod car;
 mod defects;

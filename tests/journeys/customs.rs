@@ -34,6 +34,16 @@ impl Platform {
         assert_eq!(used["state"], "STATE_USED", "{used}");
     }
 
+    /// Leaves the use under the number 123, as a release up to 0.7.0 stored it.
+    async fn clear_under_mistyped_number(&self) {
+        self.clear(OFFICER, "940220260000000123").await;
+        self.change_clearance_database(&[
+            "update certificates set body = replace(body, '940220260000000123', '123')",
+            "update licence_batches set body = replace(body, '940220260000000123', '123')",
+        ])
+        .await;
+    }
+
     async fn record_exit(&self, officer: Person, day: Value, declaration: &str) -> Value {
         let exit = json!({ "date": day, "declarationNumber": declaration });
         self.try_post(officer, &self.case_path(":recordExit"), exit)
@@ -41,7 +51,7 @@ impl Platform {
     }
 
     async fn record_deregistration(&self) -> Value {
-        let request = json!({ "date": today(), "document": "ZX-1" });
+        let request = json!({ "date": today(), "document": "ZX-000001" });
         self.try_post(EXPORTER, &self.case_path(":recordDeregistration"), request)
             .await
     }
@@ -60,7 +70,7 @@ async fn start() -> Platform {
 async fn own_reservation_is_no_refusal_but_stops_everybody_else() {
     let platform = start().await;
     let code = platform.qr_text().await;
-    let manifest = json!({ "qrTexts": [code], "side": "SIDE_EXPORT" });
+    let manifest = json!({ "qrTexts": [code], "vins": [platform.car["vehicle"]["vin"]], "side": "SIDE_EXPORT" });
 
     platform
         .call(OFFICER, ":reserve", json!({ "movement": DECLARATION }))
@@ -123,7 +133,12 @@ async fn terminal_accepts_a_reservation_only_with_the_token_of_its_office() {
     );
     for (options, expected_code, words) in [
         (
-            vec!["--token", &own],
+            vec![
+                "--token",
+                &own,
+                "--vin",
+                text(&platform.car["vehicle"]["vin"]),
+            ],
             0,
             "reserved by your office for declaration",
         ),
@@ -194,7 +209,7 @@ async fn case_follows_the_use_and_its_undoing() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn exit_corrects_a_mistyped_number_and_no_deregistration_comes_before() {
     let platform = start().await;
-    platform.clear(OFFICER, "123").await;
+    platform.clear_under_mistyped_number().await;
 
     let too_early = platform.record_deregistration().await;
     assert_eq!(refusal_of(&too_early), "LICENCE_RULE");
@@ -322,7 +337,7 @@ async fn revocation_after_use_keeps_the_declaration_and_lets_an_authority_add_it
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn deregistration_in_the_registry_does_not_end_a_case_with_a_mistyped_number() {
     let platform = start().await;
-    platform.clear(OFFICER, "123").await;
+    platform.clear_under_mistyped_number().await;
 
     let request = json!({ "date": today(), "reason": "EXPORTED" });
     platform

@@ -72,7 +72,9 @@ async fn press_next_step(session: &Session, page: &str) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn officer_takes_a_declaration_abroad_with_one_button_and_sees_a_stolen_car_first() {
-    let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
+    let car = sample_car(TO_KAZAKHSTAN);
+    let platform =
+        Platform::with_car_and_settings(car, |settings| settings.console.is_demo = true).await;
     let declaration = license_two_cars(&platform).await;
     let [first, second] = [0, 1].map(|car| text(&declaration["cars"][car]["vin"]));
     let session = platform.sign_in(CUSTOMS).await;

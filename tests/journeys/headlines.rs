@@ -6,11 +6,12 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use tongguan::Settings;
+use tongguan_certificate::Digest;
 
 use crate::pdf_text::extract_lines;
 use crate::platform::{
-    AUTHORITY, CUSTOMS, EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN,
-    refusal_of, sample_car, text, today,
+    AUTHORITY, CUSTOMS, EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, SCAN,
+    TO_KAZAKHSTAN, refusal_of, sample_car, text, today,
 };
 
 /// Invented, but without the marker of the samples.
@@ -118,12 +119,23 @@ fn work_without_authority(settings: &mut Settings) {
 /// Takes a real car to READY. Its contract comes late, or the simulated authority would license it at once.
 async fn prepare(mut car: Value, configure: fn(&mut Settings)) -> Platform {
     let documents = car["documents"].as_array_mut().unwrap();
+    let mut files = Vec::new();
+    for document in documents.iter_mut() {
+        let file = String::from_utf8_lossy(SCAN).replace("Sealed", text(&document["sha256"]));
+        document["sha256"] = json!(Digest::of(file.as_bytes()).to_string());
+        files.push(file);
+    }
     let index = documents
         .iter()
         .position(|document| document["kind"] == "KIND_CONTRACT");
     let contract = documents.remove(index.unwrap());
 
     let platform = Platform::with_car_and_settings(car, configure).await;
+    if platform.is_real_issuer {
+        for file in files {
+            platform.upload_file(file.as_bytes()).await;
+        }
+    }
     let attachment = json!({ "document": contract });
     platform
         .post(EXPORTER, &platform.case_path("/documents"), attachment)

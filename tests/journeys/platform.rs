@@ -7,6 +7,7 @@ use base64::engine::general_purpose::STANDARD;
 use reqwest::{Client, Method, Response};
 use serde_json::{Value, json};
 use time::format_description::well_known::Rfc3339;
+use tongguan::Installation as _;
 use tongguan::dossier::{self, Dossier};
 use tongguan::journey::application::AppliedCar;
 use tongguan::start::StartedSuite;
@@ -93,7 +94,8 @@ pub(crate) fn text(value: &Value) -> &str {
 
 /// Most cars of the journeys are samples. So a request at the border accepts test certificates, unless it says otherwise.
 pub(crate) fn accept_test_by_default(path: &str, mut body: Value) -> Value {
-    const VERBS: [&str; 5] = [
+    const VERBS: [&str; 6] = [
+        ":recordArrival",
         ":verify",
         ":verifyManifest",
         ":check",
@@ -159,6 +161,8 @@ pub(crate) struct Platform {
     pub(crate) case_id: String,
     /// The car's first inspection.
     pub(crate) inspection: Value,
+    /// True if its certificates need stored files.
+    pub(crate) is_real_issuer: bool,
     server: TestServer,
     client: Client,
     folder: TempFolder,
@@ -177,12 +181,14 @@ impl Platform {
         let folder = TempFolder::fresh();
         let mut settings = Settings::in_folder(&folder.0);
         configure(&mut settings);
+        let is_real_issuer = !settings.clearance.service.simulated;
         let server = Box::pin(TestServer::start(settings, &[to_dossier(&car)])).await;
 
         let mut platform = Self {
             car,
             case_id: String::new(),
             inspection: Value::Null,
+            is_real_issuer,
             server: server.unwrap(),
             client: Client::new(),
             folder,
@@ -234,6 +240,17 @@ impl Platform {
             started.serve(None).await.unwrap();
         });
         address
+    }
+
+    pub(crate) async fn change_clearance_database(&self, statements: &[&'static str]) {
+        let database = Settings::in_folder(&self.folder.0).database(tongguan::Role::Clearance);
+        let database = tongguan_storage::connect(&database).await.unwrap();
+        for sql in statements {
+            let changed = tongguan_storage::execute!(&database, |pool| {
+                tongguan_storage::sqlx::query(*sql).execute(pool)
+            });
+            assert_eq!(changed.unwrap(), 1, "{sql}");
+        }
     }
 
     pub(crate) fn advance_days(&self, days: i64) {

@@ -192,7 +192,7 @@ impl Sandbox {
         let mut client = self.clearance();
         let reserve = clearance::ReserveCertificateRequest {
             certificate_id: certificate_id.clone(),
-            movement: "D-1".to_owned(),
+            movement: "310120260000000001".to_owned(),
             ..Default::default()
         };
         let reservation = client
@@ -214,7 +214,7 @@ impl Sandbox {
         let exit = clearance::RecordExitRequest {
             case_id: self.case_id.clone(),
             date: Some(wire::date(self.env.clock.today_in_china().into())),
-            declaration_number: "D-1".to_owned(),
+            declaration_number: "310120260000000001".to_owned(),
             ..Default::default()
         };
         let case = client

@@ -7,7 +7,7 @@ use tongguan_access::Role;
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_certificate::Digest;
 
-use crate::verified::{NOW, VerifierEnv, assert_output};
+use crate::verified::{DOUBT, NOW, VerifierEnv, assert_output};
 
 /// A PDF that needs three messages.
 fn large_pdf_scan(title: &str) -> Vec<u8> {
@@ -89,7 +89,7 @@ async fn officer_downloads_the_scans_stored_by_a_dossier_and_by_curl() {
     }
     assert_output(
         env.verify_online(&issued.qr_text),
-        0,
+        DOUBT,
         "file on record, not compared: first registration",
     );
     env.stop().await;
@@ -115,13 +115,13 @@ async fn offline_verifier_shows_fact_sources_only_from_a_statement_signed_for_th
         )
     };
 
-    assert_output(env.verify_online(&certificate), 0, OWN_WORD);
+    assert_output(env.verify_online(&certificate), DOUBT, OWN_WORD);
     assert_output(
         env.run_verify(&certificate, NOW, &["--offline", "--bundle", "files"]),
-        0,
+        DOUBT,
         "sources NOT seen",
     );
-    assert_output(with_statement_of(&files[0]), 0, OWN_WORD);
+    assert_output(with_statement_of(&files[0]), DOUBT, OWN_WORD);
     assert_output(with_statement_of(&files[1]), 2, "another certificate");
     env.stop().await;
 }

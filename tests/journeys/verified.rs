@@ -70,7 +70,7 @@ impl VerifierEnv {
             .unwrap();
         let mut command = tongguan_command(&self.folder.0);
         command
-            .args(["verify", presented, "--at", &at])
+            .args(["verify", presented, "--accept-test", "--at", &at])
             .args(arguments);
         run_to_end(&mut command)
     }
@@ -109,6 +109,8 @@ pub(crate) fn assert_output((code, output): (i32, String), expected: i32, expect
     );
 }
 
+/// The exit code for a valid certificate whose root is not chosen, or whose car was not compared.
+pub(crate) const DOUBT: i32 = 5;
 pub(crate) const NOW: Duration = Duration::ZERO;
 const VALID: &str = "VALID (all_checks_passed)\n";
 
@@ -125,8 +127,8 @@ async fn every_certificate_format_verifies_and_forgeries_are_refused() {
 
     let forms = ["cose", "png", "html", "pdf", "vc.jwt"].map(|form| format!("{file}.{form}"));
     for presented in forms.iter().chain([&issued.qr_text]) {
-        assert_output(env.verify_online(presented), 0, VALID);
-        assert_output(env.verify_offline(presented, "files", NOW), 0, VALID);
+        assert_output(env.verify_online(presented), DOUBT, VALID);
+        assert_output(env.verify_offline(presented, "files", NOW), DOUBT, VALID);
     }
     let record = format!("{file}.json");
     assert_output(
@@ -217,11 +219,15 @@ async fn outdated_trust_data_or_that_of_another_issuer_is_not_accepted() {
     );
 
     let unpinned = "root key taken from the bundle folder: to be sure that it is the issuer's";
-    assert_output(env.verify_offline(&presented, "files", NOW), 0, unpinned);
+    assert_output(
+        env.verify_offline(&presented, "files", NOW),
+        DOUBT,
+        unpinned,
+    );
 
     // A border post that was online this week gets VALID, with the age of the status list.
     let later = env.verify_offline(&presented, "files", Duration::days(6));
-    assert_output(later, 0, "status list 6 days old, usable until");
+    assert_output(later, DOUBT, "status list 6 days old, usable until");
     let strict = ["--offline", "--bundle", "files", "--max-age", "12h"];
     let late = env.run_verify(&presented, Duration::hours(13), &strict);
     assert_output(late, 4, "STALE_STATUS (status_stale)");
@@ -245,7 +251,7 @@ async fn outdated_trust_data_or_that_of_another_issuer_is_not_accepted() {
     let foreign = "which is not trusted for it";
     for (root, code, expected_text) in [
         ("stranger.hex", 2, foreign),
-        ("files/root-key.hex", 0, VALID),
+        ("files/root-key.hex", DOUBT, VALID),
     ] {
         let arguments = [&server[..], &["--root", root]].concat();
         let (exit_code, output) = env.run_verify(&presented, NOW, &arguments);
@@ -319,7 +325,7 @@ async fn revoked_and_suspended_certificates_fail_with_a_current_status() {
     }
     // A status list from before the change is accepted for seven days, and no longer.
     let presented = format!("{old}.png");
-    assert_output(env.verify_offline(&presented, "before", NOW), 0, VALID);
+    assert_output(env.verify_offline(&presented, "before", NOW), DOUBT, VALID);
     let later = env.verify_offline(&presented, "before", Duration::days(8));
     assert_output(later, 4, "STALE_STATUS (status_stale)");
     env.stop().await;
@@ -337,7 +343,7 @@ async fn online_verdict_follows_the_issuers_current_state() {
     let reserve = clearance::ReserveCertificateRequest {
         accept_test: true,
         certificate_id: issued.certificate_id.clone(),
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         ..Default::default()
     };
     let officer = test_server.request_as(Role::CustomsOfficer, reserve);

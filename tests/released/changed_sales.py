@@ -167,7 +167,7 @@ class ChangedSales:
 
         certificate = f"/v1/certificates/{licensed['certificateId']}"
         qr_text = release.send(customs, "GET", certificate)["answer"]["qrText"]
-        release.post(customs, "/v1/certificates:recordArrival", {"qr_text": qr_text})
+        release.post(customs, "/v1/certificates:recordArrival", {"qr_text": qr_text, "accept_test": True})
         release.post(customs, f"{certificate}:takeBackArrival", {"reason": "The ship has not arrived yet."})
 
     def suspend_certificate(self) -> None:

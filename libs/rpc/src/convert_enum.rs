@@ -4,13 +4,13 @@
 /// unspecified or unknown number is an error.
 #[macro_export]
 macro_rules! convert_enum {
-    ($ours:ident, $module:ident::$wire:ident { $($word:ident)+ }) => {
+    ($ours:ident, $module:ident::$wire:ident { $($word:ident)+ } $(only_sent $sent:ident)?) => {
         impl TryFrom<i32> for $ours {
             type Error = ();
 
             fn try_from(number: i32) -> Result<Self, ()> {
                 match $module::$wire::try_from(number) {
-                    Ok($module::$wire::Unspecified) | Err(_) => Err(()),
+                    Ok($module::$wire::Unspecified $(| $module::$wire::$sent)?) | Err(_) => Err(()),
                     $(Ok($module::$wire::$word) => Ok(Self::$word),)+
                 }
             }

@@ -53,8 +53,9 @@ pub use vehicle::{Prohibition, Transfer, Vehicle, vehicle_facts};
 /// True for a reason that goes away when the exporter attaches the right file, or corrects what it
 /// typed from one.
 pub fn is_mended_by_right_file(rule_id: &str) -> bool {
-    const WRONG_FILES: [&str; 4] = [
+    const WRONG_FILES: [&str; 5] = [
         "CHECK-BLANK-FILE",
+        "CHECK-FILE-NOT-SEEN",
         "CHECK-ONE-FILE-FOR-MANY",
         "HOLD-SHARED-FILE-IN-TENANT",
         "HOLD-SHARED-NUMBER-IN-TENANT",

@@ -143,6 +143,10 @@ methods! {
             let case = services.cases.revoke_mandate(caller, cases::wire::decode_revoke_mandate(request)?).await?;
             services.cases.present_case(caller, case).await
         };
+        confirm_document_file(pb::ConfirmDocumentFileRequest) of Case(case_id) -> pb::DocumentFile => {
+            let document_id = decode_id("document_id", &request.document_id)?;
+            services.files.confirm_file(caller, decode_id("case_id", &request.case_id)?, document_id).await?
+        };
         list_document_files(pb::ListDocumentFilesRequest) of Case(case_id) -> pb::ListDocumentFilesResponse => {
             let files = services.files.list_files(caller, decode_id("case_id", &request.case_id)?).await?;
             cases::wire::encode_file_list(files)

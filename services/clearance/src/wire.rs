@@ -1,5 +1,6 @@
 //! Conversions between protobuf and domain types that all features use; decoding reports all invalid fields at once.
 
+pub(crate) mod numbers;
 pub(crate) mod pages;
 
 use time::Date;
@@ -40,6 +41,25 @@ pub(crate) fn decode_reason(violations: &mut Violations, text: &str, min_length:
         )
     });
     text
+}
+
+/// Decodes the reason for going on despite an objection; empty if none is given.
+pub(crate) fn decode_override_reason(violations: &mut Violations, text: &str) -> String {
+    const MIN_REASON_CHARS: usize = 10;
+
+    let reason = violations.optional_text("override_reason", text, MAX_REASON_CHARS);
+    let length = reason.chars().count();
+    violations.check(
+        length == 0 || length >= MIN_REASON_CHARS,
+        "override_reason",
+        || {
+            FieldFault::too_short(
+                MIN_REASON_CHARS,
+                format!("has {length} characters, at least {MIN_REASON_CHARS} are required"),
+            )
+        },
+    );
+    reason
 }
 
 pub(crate) fn encode_day(date: Option<Date>) -> Option<PbDate> {

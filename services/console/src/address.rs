@@ -100,6 +100,7 @@ addresses! {
     CarPrintout(case) = "/console/cars/{case}/printout";
     CarRegistration(case) = "/console/cars/{case}/vehicle";
     CarVin(case) = "/console/cars/{case}/vin";
+    ConfirmDocument(case, document) = "/console/cars/{case}/documents/{document}/confirm";
     RemoveDocument(case, document) = "/console/cars/{case}/documents/{document}/remove";
 }
 

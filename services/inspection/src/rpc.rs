@@ -6,8 +6,10 @@ use futures::stream::BoxStream;
 use tongguan_access::{Caller, Refusal, caller};
 use tongguan_api::inspection::v1 as pb;
 use tongguan_api::inspection::v1::inspection_intake_server::InspectionIntake;
+use tongguan_cars::DATA_LOST_HEADER;
 use tongguan_rpc::Invalid;
 use tongguan_vocabulary::StreamCursor;
+use tonic::metadata::MetadataValue;
 use tonic::{Request, Response, Status, Streaming};
 
 use crate::error::Error;
@@ -259,7 +261,7 @@ impl InspectionIntake for GrpcHandlers {
             .read_findings_for_inspection(&reader.caller, &inspection)
             .await?;
         respond(pb::Inspection {
-            conclusion: inspection.conclude(&findings).unwrap_or_default(),
+            verdict: wire::encode_verdict(&inspection, &findings),
             car_findings: tongguan_cars::evidence::encode_findings(findings),
             ..inspection.into()
         })
@@ -294,18 +296,18 @@ impl InspectionIntake for GrpcHandlers {
             .inspections
             .list_inspections(&reader, &filter, &request.page_token, request.page_size)
             .await?;
-        let conclusions = self
+        let findings = self
             .service
             .findings
-            .conclude_inspections(&reader.caller, &inspections)
+            .list_findings_for_inspections(&reader.caller, &inspections)
             .await?;
 
         respond(pb::ListInspectionsResponse {
             inspections: inspections
                 .into_iter()
-                .zip(conclusions)
-                .map(|(inspection, conclusion)| pb::Inspection {
-                    conclusion: conclusion.unwrap_or_default(),
+                .zip(findings)
+                .map(|(inspection, findings)| pb::Inspection {
+                    verdict: wire::encode_verdict(&inspection, &findings),
                     ..inspection.into()
                 })
                 .collect(),
@@ -392,11 +394,18 @@ impl InspectionIntake for GrpcHandlers {
                     .map_err(Status::from)
             }
         };
-        respond(
+        let events =
             self.service
                 .tasks
-                .follow_events(wakeups, cursor, read_events, wire::encode_event),
-        )
+                .follow_events(wakeups, cursor, read_events, wire::encode_event);
+
+        let mut response = Response::new(events);
+        if self.service.events.has_lost_data().await? {
+            response
+                .metadata_mut()
+                .insert(DATA_LOST_HEADER, MetadataValue::from_static("true"));
+        }
+        Ok(response)
     }
 
     async fn list_anomalies(

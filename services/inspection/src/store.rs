@@ -88,6 +88,10 @@ impl Store {
         };
         Ok((store, committer, read_worker))
     }
+
+    pub(crate) async fn has_lost_data(&self) -> Result<bool, tongguan_storage::Error> {
+        Ok(!tongguan_storage::losses::list(&self.db).await?.is_empty())
+    }
 }
 
 /// Parses a text column; `column` is `table.column`.

@@ -36,6 +36,7 @@ pub(crate) use drafts::{decode_draft, draft_to_submission, encode_draft};
 pub(crate) use events::{encode_event, encode_officer_accesses};
 pub(crate) use evidence::{decode_chunk, decode_sha256, decode_upload_header, encode_file_stream};
 pub(crate) use form::{decode_comparison_request, decode_form_request, encode_comparison};
+pub(crate) use responses::encode_verdict;
 pub(crate) use vin_plate::decode_plate_request;
 
 const MAX_REQUEST_ID_CHARS: usize = 64;

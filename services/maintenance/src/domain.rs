@@ -11,6 +11,5 @@ pub(crate) mod other_car;
 pub mod outcome;
 pub(crate) mod provider;
 pub(crate) mod record;
-mod repair_text;
 pub(crate) mod samples;
 pub(crate) mod text;

@@ -9,8 +9,10 @@ use tokio::sync::Mutex;
 use tongguan_access::caller;
 use tongguan_api::registry::v1 as pb;
 use tongguan_api::registry::v1::vehicle_registry_server::VehicleRegistry;
+use tongguan_cars::DATA_LOST_HEADER;
 use tongguan_rpc::Invalid;
 use tongguan_vocabulary::StreamCursor;
+use tonic::metadata::MetadataValue;
 use tonic::{Request, Response, Status, Streaming};
 
 use crate::service::{ChangeRequest, PageRequest, Service};
@@ -329,7 +331,14 @@ impl VehicleRegistry for GrpcHandlers {
             self.service
                 .tasks
                 .follow_events(wakeups, cursor, read_events, wire::encode_event);
-        Ok(Response::new(events))
+
+        let mut response = Response::new(events);
+        if self.service.has_lost_data().await? {
+            response
+                .metadata_mut()
+                .insert(DATA_LOST_HEADER, MetadataValue::from_static("true"));
+        }
+        Ok(response)
     }
 
     async fn enter_bar(&self, request: Request<pb::EnterBarRequest>) -> RpcResult<pb::VehicleBars> {

@@ -184,6 +184,10 @@ impl Store {
         (store, committer, read_worker)
     }
 
+    pub(crate) async fn has_lost_data(&self) -> Result<bool, tongguan_storage::Error> {
+        Ok(!tongguan_storage::losses::list(&self.db).await?.is_empty())
+    }
+
     /// Stores new vehicles, with one result each. A VIN that the tenant already has is not stored again.
     pub(crate) async fn register_vehicles(
         &self,

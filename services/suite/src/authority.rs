@@ -29,6 +29,7 @@ pub fn simulated_licence_request(
     clearance::RecordLicenceRequest {
         submit_open_batch: false,
         submit_time: None,
+        override_reason: String::new(),
         request_id: format!("{batch_serial}-licence"),
         batch_id: batch.batch_id.clone(),
         licence_number: format!("SIMULATED-{batch_serial}"),

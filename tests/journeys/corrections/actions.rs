@@ -47,7 +47,10 @@ pub(super) const ACTIONS: [(Action, &[&str]); 19] = [
     (Action::RemoveDocuments, &["RemoveCarDocument"]),
     (Action::ReplacePrintout, &[]),
     (Action::SwitchToPaperReport, &["BatchAttachScans"]),
-    (Action::AttachBlankLetter, &["UploadDocumentFile"]),
+    (
+        Action::AttachBlankLetter,
+        &["UploadDocumentFile", "ConfirmDocumentFile"],
+    ),
     (Action::AttachContractAsLetter, &["AttachDocument"]),
     (Action::RetypeFacts, &["BatchUpdateCars", "BatchSubmitCars"]),
     (Action::OpenNewCase, &["WithdrawCase", "OpenCase"]),

@@ -24,6 +24,12 @@ pub(super) fn unique_hash() -> String {
     format!("{:064x}", next_number())
 }
 
+/// Stores a file that no other car has, and returns its hash.
+async fn upload_unique_scan(platform: &Platform) -> String {
+    let file = String::from_utf8_lossy(SCAN).replace("Sealed", &next_number().to_string());
+    platform.upload_file(file.as_bytes()).await
+}
+
 pub(super) fn date(year: u32, month: u32, day: u32) -> Value {
     json!({ "year": year, "month": month, "day": day })
 }
@@ -93,7 +99,11 @@ impl<'a> Car<'a> {
 
         let documents = car.data["documents"].as_array_mut().unwrap();
         for document in documents {
-            document["sha256"] = json!(unique_hash());
+            document["sha256"] = json!(if platform.is_real_issuer {
+                upload_unique_scan(platform).await
+            } else {
+                unique_hash()
+            });
             document["number"] = json!("");
             if let Some(statements) = document["statements"].as_object_mut() {
                 statements.retain(|name, _| {
@@ -284,8 +294,11 @@ impl<'a> Car<'a> {
     /// Supplies the evidence, and submits the case. Returns it once it is decided.
     pub(crate) async fn submit(&mut self) -> Value {
         self.supply_evidence().await;
-        let update =
-            json!({ "caseId": self.case_id, "trip": self.data["trip"], "facts": self.facts });
+        let mut update = json!({ "caseId": self.case_id, "facts": self.facts });
+        let path = format!("/v1/cars/{}", self.case_id);
+        if self.platform.get(self.exporter, &path).await["contractId"].is_null() {
+            update["trip"] = self.data["trip"].clone();
+        }
         self.post("/v1/cars:batchUpdate", json!({ "cars": [update] }))
             .await;
         self.platform.submit_car(self.exporter, &self.case_id).await;

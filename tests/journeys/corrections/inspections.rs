@@ -208,5 +208,22 @@ async fn clerk_and_officer_see_that_the_report_ended_while_the_application_waits
     assert_eq!(next_step["state"], "TASK_STATE_BLOCKED", "{next_step}");
     assert_eq!(next_step["reasons"][0]["ruleId"], "REPORT-ENDED");
     assert!(page.contains("The inspection report has ended"), "{page}");
+
+    let path = format!("{batch}:recordLicence");
+    let mut licence = json!({ "licenceNumber": "26-AB-300001", "issuer": "商务厅", "issued": date(2026, 5, 12), "quantity": 1 });
+    let refusal = platform.try_post(AUTHORITY, &path, licence.clone()).await;
+    assert!(
+        refusal.to_string().contains("ended on 2026-05-11"),
+        "{refusal}"
+    );
+    licence["overrideReason"] = json!("the licence is already printed");
+    platform.post(AUTHORITY, &path, licence).await;
+    let events = platform.get(AUTHORITY, &car.case_path("/events")).await;
+    assert!(
+        events
+            .to_string()
+            .contains("the licence is already printed"),
+        "{events}"
+    );
     platform.stop().await;
 }

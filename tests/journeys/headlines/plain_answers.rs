@@ -220,14 +220,7 @@ async fn customs_system_is_led_from_call_to_call() {
         "{early}"
     );
 
-    let reservation = platform
-        .post(
-            CUSTOMS,
-            &platform.certificate_path(":reserve").await,
-            json!({ "movement": "truck 7" }),
-        )
-        .await;
-    assert_eq!(reservation["warnings"][0]["code"], "ODD_DECLARATION_NUMBER");
+    let reservation = platform.reserve().await;
     let check = platform
         .post(
             CUSTOMS,
@@ -243,11 +236,18 @@ async fn customs_system_is_led_from_call_to_call() {
     );
     assert_eq!(platform.case().await["certificateUsed"], true);
 
-    assert!(text(&verify(abroad, json!({})).await["advice"]).contains("SIDE_IMPORT"));
-    let arriving = json!({ "seen": seen, "side": "SIDE_IMPORT" });
+    let arriving = json!({ "seen": seen });
     assert_eq!(
         verify(abroad, arriving.clone()).await["nextCall"],
         "RecordArrival"
+    );
+    let unaccepted = json!({ "qrText": code, "acceptTest": false });
+    let refusal = platform
+        .try_post(abroad, "/v1/certificates:recordArrival", unaccepted)
+        .await;
+    assert!(
+        text(&refusal["message"]).contains("TEST_REFUSED"),
+        "{refusal}"
     );
     platform
         .post(

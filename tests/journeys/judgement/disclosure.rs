@@ -77,13 +77,7 @@ async fn flood_that_an_officer_accepted_is_stated_to_every_reader() {
     let conclusion = "Damage found; conformity with the export standard is not established";
     assert!(contains_text(&report, conclusion));
     assert!(platform.open_buyers_page().await.contains(conclusion));
-    assert_eq!(
-        [
-            &platform.inspection["verdict"],
-            &platform.inspection["conclusion"]
-        ],
-        ["VERDICT_PASSED_WITH_WARNINGS", "DAMAGE_FOUND"]
-    );
+    assert_eq!(platform.inspection["verdict"], "VERDICT_DAMAGE_FOUND");
     let words = "Flood damage: found by an inspection body";
     assert_disclosed(&platform, "FLOOD INSPECTION", words).await;
     let declaration = print_declaration(&platform).await;

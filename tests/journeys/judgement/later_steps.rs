@@ -101,7 +101,7 @@ async fn declaration_is_printed_again_after_export_and_deregistration() {
     let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
 
     platform.export().await;
-    let deregistration = json!({ "date": today(), "reason": "EXPORTED", "document": "ZX-1" });
+    let deregistration = json!({ "date": today(), "reason": "EXPORTED", "document": "ZX-000001" });
     platform
         .post(
             EXPORTER,

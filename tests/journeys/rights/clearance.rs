@@ -13,7 +13,8 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 45] = [
+const ELSEWHERE: [&str; 46] = [
+    "ConfirmDocumentFile",
     "ReadDocumentPage",
     "MatchScans",
     "ListUnusedFiles",
@@ -419,8 +420,9 @@ fn rows_after_exit(records: &Records) -> Vec<Row> {
     let exit = json!({ "date": day(3, 2), "port": "霍尔果斯", "declarationNumber": DECLARATION });
     let exits =
         json!({ "caseIds": [case_id], "date": day(3, 2), "declarationNumber": DECLARATION });
-    let deregistration = json!({ "date": day(3, 2), "document": "ZX-1" });
-    let deregistrations = json!({ "caseIds": [case_id], "date": day(3, 2), "document": "ZX-1" });
+    let deregistration = json!({ "date": day(3, 2), "document": "ZX-000001" });
+    let deregistrations =
+        json!({ "caseIds": [case_id], "date": day(3, 2), "document": "ZX-000001" });
 
     vec![
         Row::get("ListAuthorityVisits", "/v1/authorityVisits", &in_tenant).showing(case_id),

@@ -45,7 +45,7 @@ impl Platform {
                 .await;
         }
         if claim >= Claim::Deregistered {
-            let request = json!({ "date": day(3, 2), "document": "ZX-1" });
+            let request = json!({ "date": day(3, 2), "document": "ZX-000001" });
             platform
                 .post(
                     EXPORTER,

@@ -141,7 +141,7 @@ async fn follow_advice(taxi: Taxi, choice: Choice) -> Value {
     let exit = json!({ "caseIds": [id], "date": to_json(departure), "declarationNumber": "940220260000000001" });
     office.post("/v1/cars:batchReportExits", exit).await;
     let deregistration =
-        json!({ "caseIds": [id], "date": to_json(reported_on), "document": "ZX-1" });
+        json!({ "caseIds": [id], "date": to_json(reported_on), "document": "ZX-000001" });
     office
         .post("/v1/cars:batchReportDeregistrations", deregistration)
         .await;

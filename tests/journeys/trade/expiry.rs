@@ -101,7 +101,7 @@ async fn exit_within_the_certificates_life_is_reported_after_its_expiry(settings
     assert_eq!(verified["sources"]["exit"], "RECORDER_EXPORTER");
     assert_eq!(verified["sources"]["exitReportedAfterwards"], true);
 
-    let deregistration = json!({ "caseIds": [id], "date": march(23), "document": "ZX-1" });
+    let deregistration = json!({ "caseIds": [id], "date": march(23), "document": "ZX-000001" });
     office
         .post("/v1/cars:batchReportDeregistrations", deregistration)
         .await;
@@ -141,8 +141,13 @@ async fn renewed_car_keeps_its_terms_and_leaves_only_once(settings: Settings) {
         .await;
     assert_eq!(office.report_exit_on(&new_id, 25).await, Value::Null);
 
+    let exit =
+        json!({ "caseIds": [id], "date": march(20), "declarationNumber": "940220260000000020" });
+    let refusal = office
+        .post_as(CLERK, "/v1/cars:batchReportExits", exit)
+        .await;
     assert_eq!(
-        office.report_exit_on(&id, 20).await["reason"],
+        refusal["results"][0]["problem"]["reason"],
         "ERROR_REASON_VEHICLE_EXPORTED"
     );
     assert_eq!(office.car(&id).await["certificateState"], "STATE_EXPIRED");
@@ -161,7 +166,7 @@ async fn deregistration_after_the_exit_does_not_stop_a_late_report() {
     office
         .post(
             &path,
-            json!({ "date": march(23), "reason": "EXPORTED", "document": "ZX-1" }),
+            json!({ "date": march(23), "reason": "EXPORTED", "document": "ZX-000001" }),
         )
         .await;
 

@@ -34,8 +34,7 @@ async fn certificate_of(office: &Office, car: &Value) -> Value {
 
 async fn corrected_licence_number_supersedes_the_certificate(settings: Settings) {
     let office = Office::open(settings).await;
-    let (id, batch, reported) = certify_car(&office, "26-65-0001").await;
-    assert_eq!(reported["warnings"][0]["code"], "ODD_LICENCE_NUMBER");
+    let (id, batch, _) = certify_car(&office, "26-65-000010").await;
     let before = office.car(&id).await;
 
     let path = format!("{batch}:correctReportedLicence");
@@ -99,11 +98,7 @@ async fn exit_and_deregistration_are_corrected_and_taken_back(settings: Settings
     let (id, batch, _) = certify_car(&office, "26-65-000001").await;
     let cars = json!({ "caseIds": [id] });
 
-    let exit = office.report_exit(&id, "123").await;
-    assert_eq!(
-        exit["results"][0]["warnings"][0]["code"],
-        "ODD_DECLARATION_NUMBER"
-    );
+    office.report_exit(&id, "940220260000000099").await;
     let car = office
         .post(
             &format!("/v1/cars/{id}:correctExit"),
@@ -115,14 +110,10 @@ async fn exit_and_deregistration_are_corrected_and_taken_back(settings: Settings
         (&json!(DECLARATION), &Value::Null)
     );
 
-    let report = json!({ "caseIds": [id], "date": today(), "document": "1" });
-    let reported = office
+    let report = json!({ "caseIds": [id], "date": today(), "document": "ZX-2026-0010" });
+    office
         .post("/v1/cars:batchReportDeregistrations", report)
         .await;
-    assert_eq!(
-        reported["results"][0]["warnings"][0]["code"],
-        "ODD_DEREGISTRATION_NUMBER"
-    );
     let car = office
         .post(
             &format!("/v1/cars/{id}:correctDeregistration"),

@@ -175,6 +175,8 @@ async fn registry_that_went_back_is_noticed_and_followed_again(mut settings: Set
     let database = connect(&settings.database(Role::Clearance)).await.unwrap();
     losses::acknowledge(&database).await.unwrap();
     check_all_cars_again(&database).await.unwrap();
+    // A mark that was lost is like one that was removed.
+    office.permit(&stolen_before).await;
     office
         .wait_for(&stolen_before, "certificateState", "STATE_LIVE")
         .await;
@@ -184,6 +186,25 @@ async fn registry_that_went_back_is_noticed_and_followed_again(mut settings: Set
     office
         .wait_for_vehicle_events(events + 3 * events_of_theft)
         .await;
+
+    // A registry with a configuration of its own can lose events that clearance never read.
+    losses::acknowledge(&database).await.unwrap();
+    let registry = connect(&settings.database(Role::Registry)).await.unwrap();
+    losses::record(&registry, "registry", clock.now())
+        .await
+        .unwrap();
+    office
+        .server
+        .restart_after(&settings, Duration::minutes(10))
+        .await;
+    eventually(async || {
+        let known = losses::list(&database).await.unwrap();
+        known
+            .first()
+            .map(drop)
+            .ok_or("clearance knows of no loss".to_owned())
+    })
+    .await;
     office.server.stop().await;
 }
 

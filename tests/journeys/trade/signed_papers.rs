@@ -17,7 +17,7 @@ on_own_installation! {
         new_price_or_buyer_after_the_signature_warns_at_application_and_licence,
         renewed_car_is_not_certified_on_a_replaced_contract,
         void_contract_sends_a_ready_car_to_an_officer,
-        void_contract_only_warns_after_the_application,
+        licence_on_a_contract_voided_after_the_application_needs_a_reason,
         void_paper_is_known_by_an_earlier_scan_under_another_name,
         flood_after_the_signed_declaration_warns_the_officer,
         withdrawn_after_sales_terms_warn_clerk_and_officer,
@@ -216,7 +216,7 @@ async fn void_contract_sends_a_ready_car_to_an_officer(settings: Settings) {
     office.server.stop().await;
 }
 
-async fn void_contract_only_warns_after_the_application(settings: Settings) {
+async fn licence_on_a_contract_voided_after_the_application_needs_a_reason(settings: Settings) {
     let office = Office::open_for_contracts(settings).await;
     let [id] = office.prepare_with_signed_contract().await;
     let batch = office.submit_and_batch(&id).await;
@@ -234,10 +234,16 @@ async fn void_contract_only_warns_after_the_application(settings: Settings) {
     let returned = office.post_as(OFFICER, &path, reason).await;
     assert_eq!(returned["state"], "STATE_OPEN", "{returned}");
     assert_eq!(warning_codes(&office.apply(&batch).await), void);
-    assert_eq!(
-        warning_codes(&office.report_licence(&batch, LICENCE).await),
-        void
+
+    let path = format!("/v1/licenceBatches/{batch}:reportLicence");
+    let mut licence = json!({ "licenceNumber": LICENCE, "issued": office.day_after(0) });
+    let refusal = office.post_as(CLERK, &path, licence.clone()).await;
+    assert!(
+        refusal.to_string().contains("the signed sales-contract"),
+        "{refusal}"
     );
+    licence["overrideReason"] = json!("the buyer has signed again");
+    assert_eq!(warning_codes(&office.post(&path, licence).await), void);
     office
         .wait_for(&id, "caseState", "CASE_STATE_CERTIFIED")
         .await;

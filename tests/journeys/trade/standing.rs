@@ -260,6 +260,7 @@ async fn new_submission_forgets_a_planned_day_that_has_passed(settings: Settings
         office.post(&path, json!({ "document": document })).await;
     }
     case["trip"]["applicationDate"] = today();
+    case["trip"]["commodityCode"] = sample["trip"]["commodity_code"].clone();
     let update = json!({ "cars": [{ "caseId": id, "trip": case["trip"] }] });
     office.post("/v1/cars:batchUpdate", update).await;
     office.submit_and_batch(&id).await;

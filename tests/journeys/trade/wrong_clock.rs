@@ -168,7 +168,10 @@ async fn morning_in_the_wrong_year_does_no_lasting_harm(mut settings: Settings) 
         office.car(&stolen).await["certificateState"],
         "STATE_SUSPENDED"
     );
-    assert_eq!(office.verify_offline(&settings, &honest).await, 0);
+    assert_eq!(
+        office.verify_offline(&settings, &honest).await,
+        crate::verified::DOUBT
+    );
     assert_eq!(office.verify_offline(&settings, &stolen).await, 1);
     assert!(office.count_vehicle_events().await >= events.max(1));
     office.server.stop().await;

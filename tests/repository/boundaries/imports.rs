@@ -23,7 +23,7 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 25] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 26] = [
     ("fonts", &[], &["tokio", "tonic", "sqlx"]),
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
@@ -60,10 +60,16 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 25] = [
         &["api", "certificate", "language", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
+    // Reads Chinese texts for damage, for lists and repair records.
+    (
+        "damage",
+        &["vocabulary"],
+        &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
+    ),
     // Reads car lists and cost sheets.
     (
         "lists",
-        &["charges", "language", "rules", "vocabulary"],
+        &["charges", "damage", "language", "rules", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
     // Writes the answers for a car list as a workbook.
@@ -222,6 +228,7 @@ fn check_package(package: &Package) -> Vec<Violation> {
                         // Clearance warns of an entered value that the rules cannot read. Only destinations evaluates them.
                         | ("clearance", "rules")
                         | ("inspection" | "clearance", "files" | "papers" | "scans")
+                        | ("maintenance", "damage")
                         // Car lists are uploaded through the gateway.
                         | ("gateway", "files" | "lists" | "results")
                 )

@@ -65,7 +65,12 @@ pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
         .find(|item| item.item == "ev.state_of_health")
         .and_then(|item| item.value);
 
-    let verdict = enum_name(inspection.verdict().as_str_name(), "VERDICT_");
+    // The evidence has the damage as a value of its own, and its digest must not change.
+    let verdict = match inspection.verdict() {
+        inspection::Verdict::DamageFound => inspection::Verdict::PassedWithWarnings,
+        verdict => verdict,
+    };
+    let verdict = enum_name(verdict.as_str_name(), "VERDICT_");
     let report = inspection.report.unwrap_or_default();
     let photograph = report
         .evidence

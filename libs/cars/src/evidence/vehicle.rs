@@ -301,7 +301,7 @@ pub fn encode_history(history: DeclaredHistory) -> Option<registry::DeclaredHist
 
 /// Converts a doubt of a list from the API.
 pub fn decode_doubt(doubt: &registry::ListDoubt) -> ListDoubt {
-    ListDoubt::new(&doubt.place, doubt.is_line)
+    ListDoubt::new(&doubt.place, doubt.is_line).asking(&doubt.remark, &doubt.damage)
 }
 
 /// Converts a doubt of a list for the API.
@@ -309,5 +309,7 @@ pub fn encode_doubt(doubt: &ListDoubt) -> registry::ListDoubt {
     registry::ListDoubt {
         place: doubt.place.clone(),
         is_line: doubt.is_line,
+        remark: doubt.remark.clone(),
+        damage: doubt.damage.clone(),
     }
 }

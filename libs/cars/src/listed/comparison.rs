@@ -220,8 +220,12 @@ pub fn combined_history(car: &ListedVehicle, vehicle: &pb::Vehicle) -> DeclaredH
     let added = listed.iter().filter(|doubt| !earlier.contains(doubt));
     let doubts: Vec<_> = remaining.chain(added).cloned().collect();
 
-    // The same text is the same doubt, even if the registry lacks its parts.
-    if doubts != earlier && history.unread_column != car.history.unread_column {
+    // The same text is the same doubt, even if the registry lacks its parts. A question about damage is not in that text.
+    let has_questions = doubts
+        .iter()
+        .chain(&earlier)
+        .any(|doubt| !doubt.damage.is_empty());
+    if doubts != earlier && (has_questions || history.unread_column != car.history.unread_column) {
         history.set_doubts(doubts);
     }
     history

@@ -1,6 +1,4 @@
 //! Recognises files that can document nothing: blank ones, and this program's own prints. It reads no text.
-//!
-//! A file that cannot be looked into, such as a HEIC photograph, counts as showing something.
 
 mod pdf_pictures;
 
@@ -21,7 +19,7 @@ const MIN_EDGES: usize = 64;
 const MAX_BLANK_PAGE_BYTES: usize = 64 * 1024;
 /// An empty stream is not longer when it is packed.
 const MAX_EMPTY_STREAM_BYTES: usize = 20;
-/// A PDF with more pictures is taken to show something, which limits the time to decode them.
+/// Further pictures of a PDF are not looked at, which limits the time to decode them.
 const MAX_DECODED_PICTURES: usize = 4;
 
 /// The first bytes that our PDF writer gives a file. A program that saves it again writes its own.
@@ -36,8 +34,10 @@ pub enum FileContent {
     Blank,
     /// This program wrote the file, and nobody has added a seal or a signature.
     OwnPrint,
-    /// The file has other content, or cannot be decoded.
+    /// The file shows something else.
     Unread,
+    /// Nothing was seen in the file, but not all of it could be decoded. A HEIC photograph is such a file.
+    Unseen,
 }
 
 /// Classifies a file that [`inspect`](super::inspect) has accepted. Decodes pictures, so it can take a second.
@@ -46,12 +46,12 @@ pub fn classify_content(bytes: &[u8], media: MediaType) -> FileContent {
         MediaType::Pdf if is_own_print(bytes) => return FileContent::OwnPrint,
         MediaType::Pdf => is_blank_pdf(bytes),
         MediaType::Jpeg | MediaType::Png => is_blank_picture(bytes, media),
-        MediaType::Heic | MediaType::Ofd => false,
+        MediaType::Heic | MediaType::Ofd => None,
     };
-    if is_blank {
-        FileContent::Blank
-    } else {
-        FileContent::Unread
+    match is_blank {
+        Some(true) => FileContent::Blank,
+        Some(false) => FileContent::Unread,
+        None => FileContent::Unseen,
     }
 }
 
@@ -65,9 +65,10 @@ fn is_own_print(bytes: &[u8]) -> bool {
     Streams::of(later_revisions).next().is_none() && find(later_revisions, b"/ByteRange").is_none()
 }
 
-fn is_blank_picture(bytes: &[u8], media: MediaType) -> bool {
-    decode_scan(bytes, media, THUMBNAIL_SIDE)
-        .is_ok_and(|thumbnail| count_edges(&thumbnail.into_luma8()) < MIN_EDGES)
+/// `None` if the picture cannot be decoded.
+fn is_blank_picture(bytes: &[u8], media: MediaType) -> Option<bool> {
+    let thumbnail = decode_scan(bytes, media, THUMBNAIL_SIDE).ok()?;
+    Some(count_edges(&thumbnail.into_luma8()) < MIN_EDGES)
 }
 
 /// Counts the pixels that differ clearly from their right or lower neighbour.
@@ -88,8 +89,9 @@ fn count_edges(picture: &GrayImage) -> usize {
         .count()
 }
 
-/// True if no stream of a PDF draws text, a figure or a picture that shows something.
-fn is_blank_pdf(bytes: &[u8]) -> bool {
+/// True if no stream of a PDF draws text, a figure or a picture that shows something. `None` if
+/// nothing was seen, but a stream could not be decoded.
+fn is_blank_pdf(bytes: &[u8]) -> Option<bool> {
     // Objects, cross-references, metadata, fonts and colour profiles draw nothing by themselves.
     const INVISIBLE_KINDS: [&[u8]; 6] = [
         b"/ObjStm",
@@ -100,45 +102,51 @@ fn is_blank_pdf(bytes: &[u8]) -> bool {
         b"/N ",
     ];
 
-    let Ok(cipher) = Cipher::of_document(bytes) else {
-        return false;
-    };
+    let cipher = Cipher::of_document(bytes).ok()?;
     let mut pictures = 0;
-    Streams::of(bytes).all(|stream| {
-        let Ok(stream) = stream else {
-            return false;
-        };
+    let blank_streams = Streams::of(bytes).map(|stream| {
+        let stream = stream.ok()?;
         let is_picture = stream.names(b"/Width") && stream.names(b"/Height");
         if !is_picture && INVISIBLE_KINDS.iter().any(|kind| stream.names(kind)) {
-            return true;
+            return Some(true);
         }
-        let Some(mut dictionary) = stream.parse_dictionary() else {
-            return false;
-        };
+        if is_picture {
+            pictures += 1;
+            if pictures > MAX_DECODED_PICTURES {
+                return None;
+            }
+        }
 
+        let mut dictionary = stream.parse_dictionary()?;
         if is_picture {
             resolve_picture_entries(bytes, &mut dictionary);
         }
         let parsed = lopdf::Stream::new(dictionary, cipher.decrypt(&stream).into_owned());
         // The library takes a filter that it cannot name for none.
         if parsed.dict.has(b"Filter") && parsed.filters().is_err() {
-            return false;
+            return None;
+        }
+        if is_picture {
+            return pdf_pictures::is_blank(&parsed);
         }
 
-        if is_picture {
-            pictures += 1;
-            return pictures <= MAX_DECODED_PICTURES
-                && pdf_pictures::is_blank(&parsed).unwrap_or(false);
+        let Ok(commands) = parsed.get_plain_content_with_limit(MAX_BLANK_PAGE_BYTES) else {
+            return Some(false);
+        };
+        // The library returns no bytes for a stream that it cannot unpack.
+        let is_unpacked = !commands.is_empty() || parsed.content.len() <= MAX_EMPTY_STREAM_BYTES;
+        is_unpacked.then(|| !draws_something(&commands))
+    });
+
+    let mut is_all_seen = true;
+    for is_blank in blank_streams {
+        match is_blank {
+            Some(true) => {}
+            Some(false) => return Some(false),
+            None => is_all_seen = false,
         }
-        parsed
-            .get_plain_content_with_limit(MAX_BLANK_PAGE_BYTES)
-            .is_ok_and(|commands| {
-                // The library returns no bytes for a stream that it cannot unpack.
-                let is_unpacked =
-                    !commands.is_empty() || parsed.content.len() <= MAX_EMPTY_STREAM_BYTES;
-                is_unpacked && !draws_something(&commands)
-            })
-    })
+    }
+    is_all_seen.then_some(true)
 }
 
 /// A scanner writes the height of a picture after its pixels, as an object of its own.
@@ -245,7 +253,7 @@ mod tests {
             (stream_object("", TEXT), FileContent::Unread),
             (
                 stream_object("/Filter /LZWDecode", b"commands that cannot be unpacked"),
-                FileContent::Unread,
+                FileContent::Unseen,
             ),
         ] {
             assert_eq!(classify_pdf(b"%PDF-1.4\n", &objects, b""), expected);
@@ -326,7 +334,7 @@ mod tests {
             ),
             (
                 stream_object("/Filter 5 0 R", &compress(TEXT)),
-                FileContent::Unread,
+                FileContent::Unseen,
             ),
         ] {
             assert_eq!(classify_pdf(b"%PDF-1.4\n", &objects, b""), expected);

@@ -92,9 +92,9 @@ impl StatedRestrictions {
         }
 
         let mentions = mentions::find_mentions(text, TextTopic::History);
-        let is_understood =
-            !mentions.is_empty() && self.record_mentions(mentions, heading, text).is_none();
-        if !is_understood {
+        let has_mentions = !mentions.is_empty();
+        let is_understood = has_mentions && self.record_mentions(mentions, heading, text).is_none();
+        if !has_mentions {
             self.record_unreadable_column(heading);
         }
         is_understood
@@ -104,16 +104,16 @@ impl StatedRestrictions {
     pub(crate) fn read_remark(&mut self, heading: &Arc<str>, text: &str) -> Option<String> {
         let topic = TextTopic::of_remark(text);
 
-        let unclear_clause = self
-            .record_mentions(mentions::find_mentions(text, topic), heading, text)
-            .or_else(|| mentions::find_hint_at_restriction(text, topic));
-        if unclear_clause.is_some() {
-            self.record_unreadable_column(heading);
-        }
-        unclear_clause
+        self.record_mentions(mentions::find_mentions(text, topic), heading, text)
+            .or_else(|| {
+                let hint = mentions::find_hint_at_restriction(text, topic)?;
+                self.record_unreadable_column(heading);
+                Some(hint)
+            })
     }
 
-    /// Records the restrictions that a text affirms or denies. Returns the clause of the first mention that does neither.
+    /// Records the restrictions that a text affirms or denies, and a doubt for each other mention. Returns the clause of the
+    /// first such mention.
     fn record_mentions(
         &mut self,
         mentions: Vec<RestrictionMention>,
@@ -128,6 +128,13 @@ impl StatedRestrictions {
                 }
                 MentionPolarity::Denied => self.deny_restrictions(&[mention.restriction]),
                 MentionPolarity::InProse | MentionPolarity::Doubtful => {
+                    let doubt = ListDoubt::new(heading, false);
+                    let facts = RestrictionFacts::for_restriction(mention.restriction);
+                    self.record_doubt(if facts.set == Some(DAMAGE) {
+                        doubt.asking(&mention.clause, facts.affirmed)
+                    } else {
+                        doubt
+                    });
                     unclear_clause.get_or_insert(mention.clause);
                 }
             }
@@ -170,8 +177,14 @@ impl StatedRestrictions {
 
     /// Records a column that can bar the car and was not understood.
     pub(crate) fn record_unreadable_column(&mut self, heading: &Arc<str>) {
-        let doubt = ListDoubt::new(heading, false);
-        if !self.unread.contains(&doubt) {
+        self.record_doubt(ListDoubt::new(heading, false));
+    }
+
+    /// Records one doubt for each place and kind of damage.
+    fn record_doubt(&mut self, doubt: ListDoubt) {
+        let is_same =
+            |known: &ListDoubt| known.place == doubt.place && known.damage == doubt.damage;
+        if !self.unread.iter().any(is_same) {
             self.unread.push(doubt);
         }
     }

@@ -3,6 +3,7 @@
 //! Prose is weak: only a clause that says nothing else affirms a restriction. Any other mention that is not plainly denied is asked
 //! about, because both a wrong yes and a wrong no cost money.
 
+mod damage;
 mod heading;
 mod sentence;
 mod terms;
@@ -10,6 +11,7 @@ mod terms;
 use std::sync::LazyLock;
 
 use regex::Regex;
+use tongguan_damage::remove_known_terms;
 
 pub(crate) use self::heading::{RestrictionQuestion, parse_restriction_heading};
 use self::sentence::Sentence;
@@ -95,14 +97,21 @@ impl TextTopic {
     }
 }
 
-/// The restrictions that a text names, in order.
+/// The restrictions that a text names or describes, sentence by sentence.
 pub(crate) fn find_mentions(text: &str, topic: TextTopic) -> Vec<RestrictionMention> {
-    let text = normalise_case(text).replace('_', " ");
+    split_sentences(&normalise_case(text).replace('_', " "))
+        .flat_map(|sentence| {
+            let mut mentions = Sentence::new(sentence, topic).classify_mentions();
+            damage::read_damage_in_prose(sentence, &mut mentions);
+            mentions
+        })
+        .collect()
+}
+
+fn split_sentences(text: &str) -> impl Iterator<Item = &str> {
     text.split(['。', ';', '!', '\n', '.', '但'])
         .flat_map(|sentence| sentence.split(" but "))
         .flat_map(|sentence| sentence.split(" но "))
-        .flat_map(|sentence| Sentence::new(sentence, topic).classify_mentions())
-        .collect()
 }
 
 /// True if a text names a restriction that bars the export, and that no name of a model contains.
@@ -122,9 +131,10 @@ pub(crate) fn mentions_bar(text: &str) -> bool {
                 Restriction::Scrapped | Restriction::Flooded | Restriction::Burnt
             )
     };
-    find_mentions(text, TextTopic::Anything)
-        .iter()
-        .any(names_bar)
+    // Only names count: a fire engine's name describes a fire too.
+    split_sentences(&normalise_case(text).replace('_', " "))
+        .flat_map(|sentence| Sentence::new(sentence, TextTopic::Anything).classify_mentions())
+        .any(|mention| names_bar(&mention))
         || !LEGAL_HINTS.find(&normalise_case(text)).is_empty()
 }
 
@@ -171,8 +181,17 @@ pub(crate) fn find_hint_at_restriction(text: &str, topic: TextTopic) -> Option<S
 
 /// The clauses of a remark that say more than a restriction or a steering side. What else they say was not read.
 pub(crate) fn list_unread_clauses(text: &str) -> Vec<&str> {
-    /// Every car of a list is this.
-    const USED: [&str; 4] = ["used", "二手", "二手车", "б/у"];
+    /// Words for a used car, which say nothing that decides.
+    const USED: [&str; 8] = [
+        "used",
+        "二手",
+        "二手车",
+        "一手",
+        "一手车",
+        "准新",
+        "准新车",
+        "б/у",
+    ];
     /// A comma between digits belongs to a number.
     static CLAUSE: LazyLock<Regex> = LazyLock::new(|| compile("(?:[0-9],[0-9]|[^,，。;；!！\n])+"));
 
@@ -186,7 +205,8 @@ pub(crate) fn list_unread_clauses(text: &str) -> Vec<&str> {
             let words = normalise_case(clause);
             clause.contains(char::is_alphabetic)
                 && !USED.contains(&&*words)
-                && (find_mentions(clause, topic).is_empty() || !is_plain_clause(&words))
+                && (find_mentions(clause, topic).is_empty()
+                    || !is_plain_clause(&words) && !is_plain_clause(&remove_known_terms(&words)))
                 && super::descriptions::find_steering_mention(&words).is_none()
         })
         .collect()

@@ -265,7 +265,7 @@ fn remark_gives_the_first_registration_unless_a_column_says_otherwise() {
 
     assert_eq!(cars[0].name, "Honda 雅阁 2021款");
     assert_eq!(fact(&cars[0], "vehicle.first_registered"), "2021-02");
-    assert_eq!(cars[0].notes[0].value, "一手车");
+    assert!(cars[0].notes.is_empty());
     assert_eq!(fact(&cars[1], "vehicle.first_registered"), "2022-03");
     assert_eq!(cars[1].notes[0].value, "2021年2月上牌");
 }

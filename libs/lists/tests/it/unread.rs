@@ -186,6 +186,21 @@ fn doubt_says_whether_it_is_about_a_line_or_a_column() {
 }
 
 #[test]
+fn unclear_remark_about_damage_is_quoted_as_a_question() {
+    let file = "品牌,备注\n甲牌,车况好，疑似泡水\n";
+    let options = Options::parse_lines("", None).unwrap();
+
+    let mut list = List::read_with(file.as_bytes(), ReadPlan::LISTINGS, &options).unwrap();
+    let doubts = list.next().unwrap().unwrap().doubts;
+
+    assert_eq!(doubts.len(), 1);
+    assert_eq!(
+        [&doubts[0].remark, &doubts[0].damage],
+        ["疑似泡水", "flood"]
+    );
+}
+
+#[test]
 fn note_on_a_value_for_all_cars_names_it_in_the_lists_language() {
     let lines = "default trip.exchange_rates=USD/KZT=505\ndefault importer.kind=company";
     let options = Options::parse_lines(lines, Some(Language::Chinese)).unwrap();

@@ -93,9 +93,12 @@ async fn list_data_warnings(started: &StartedProcess, language: Language) -> Vec
             warnings.extend(lost_keys.iter().map(|key| key.describe(language)));
         }
     }
-    for (service, noticed_at) in list_losses(databases).await.unwrap_or_default() {
-        let earlier_copy = settings.find_newest_backup(Some(noticed_at));
-        warnings.push(match earlier_copy.filter(|_| service == ALL_SERVICES) {
+    let losses = list_losses(databases).await.unwrap_or_default();
+    let services: Vec<&str> = losses.keys().map(String::as_str).collect();
+    let of_all = losses.get(ALL_SERVICES);
+    if let Some(noticed_at) = of_all.or_else(|| losses.values().next()) {
+        let earlier_copy = settings.find_newest_backup(Some(*noticed_at));
+        warnings.push(match earlier_copy.filter(|_| of_all.is_some()) {
             Some(copy) => text!(
                 language,
                 "accounts-start-empty",
@@ -109,7 +112,7 @@ async fn list_data_warnings(started: &StartedProcess, language: Language) -> Vec
             None => text!(
                 language,
                 "accounts-start-loss",
-                service = service,
+                service = services.join(", "),
                 command = format!("{program} doctor")
             ),
         });

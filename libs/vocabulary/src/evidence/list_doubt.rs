@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::DeclaredHistory;
+
 /// One text of a list that was not understood.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListDoubt {
@@ -9,6 +11,12 @@ pub struct ListDoubt {
     pub place: String,
     /// True for a line outside the table. Its number means nothing in another list.
     pub is_line: bool,
+    /// The clause that may state damage; empty for another doubt.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub remark: String,
+    /// The word of `vehicle.damage` that the remark may state.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub damage: String,
 }
 
 impl ListDoubt {
@@ -22,12 +30,26 @@ impl ListDoubt {
         Self {
             place: shorten(place),
             is_line,
+            remark: String::new(),
+            damage: String::new(),
         }
+    }
+
+    /// Makes it the question whether a remark states this damage. Nothing is asked about a word that
+    /// is no kind of damage.
+    #[must_use]
+    pub fn asking(mut self, remark: &str, damage: &str) -> Self {
+        if DeclaredHistory::DAMAGE.contains(&damage) {
+            self.remark = shorten(remark);
+            damage.clone_into(&mut self.damage);
+        }
+        self
     }
 
     /// The value of the fact `vehicle.unread_column`.
     pub fn join_places(doubts: &[Self]) -> String {
-        let places: Vec<&str> = doubts.iter().map(|doubt| doubt.place.as_str()).collect();
+        let mut places: Vec<&str> = doubts.iter().map(|doubt| doubt.place.as_str()).collect();
+        places.dedup();
         shorten(&places.join(", "))
     }
 

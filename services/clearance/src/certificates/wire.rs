@@ -28,7 +28,8 @@ use crate::certificates::service::{Certificates, CustomsInput};
 use crate::certificates::store::IssuedCertificate;
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::wire::encode_number_warnings;
-use crate::wire::{decode_reason, decode_request_id, decode_uuid};
+use crate::wire::numbers::decode_declaration_number;
+use crate::wire::{decode_override_reason, decode_reason, decode_request_id, decode_uuid};
 use verified::decode_observed_values;
 
 pub(crate) use alerts::decode_country;
@@ -44,7 +45,6 @@ pub(crate) use verified::{
     decode_arrival, decode_manifest, decode_verify_request, encode_manifest, encode_verification,
 };
 
-const MAX_MOVEMENT_CHARS: usize = 64;
 const MAX_OVERRIDE_REASON_CHARS: usize = 1_000;
 const MAX_CUSTOMS_OFFICE_CHARS: usize = 35;
 const MAX_UNIQUE_CONSIGNMENT_REFERENCE_CHARS: usize = 35;
@@ -83,7 +83,7 @@ pub(crate) fn decode_reserve_request(
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let certificate_id = decode_traced_certificate_id(&mut violations, &message.certificate_id);
-    let movement = violations.text("movement", &message.movement, MAX_MOVEMENT_CHARS);
+    let movement = decode_declaration_number(&mut violations, "movement", &message.movement);
 
     let duration = decode_hold(&mut violations, message.hold);
     let override_reason = decode_override_reason(&mut violations, &message.override_reason);
@@ -126,24 +126,6 @@ fn decode_hold(violations: &mut Violations, hold: Option<pbjson_types::Duration>
         || FieldFault::out_of_range("1s", "72h", "must be more than 0 and at most 72 hours"),
     );
     duration
-}
-
-fn decode_override_reason(violations: &mut Violations, text: &str) -> String {
-    const MIN_REASON_CHARS: usize = 10;
-
-    let reason = violations.optional_text("override_reason", text, MAX_OVERRIDE_REASON_CHARS);
-    let length = reason.chars().count();
-    violations.check(
-        length == 0 || length >= MIN_REASON_CHARS,
-        "override_reason",
-        || {
-            FieldFault::too_short(
-                MIN_REASON_CHARS,
-                format!("has {length} characters, at least {MIN_REASON_CHARS} are required"),
-            )
-        },
-    );
-    reason
 }
 
 pub(crate) fn decode_consume_request(

@@ -1,6 +1,7 @@
 //! Use cases of licence batches: create, add cases, submit, cancel and read.
 
 mod correction;
+mod lapsed_papers;
 mod numbers;
 mod recording;
 mod removal;

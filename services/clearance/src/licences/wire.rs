@@ -13,9 +13,12 @@ use crate::licences::domain::{Batch, BatchState, BatchWarning, LicenceScheduleLi
 use crate::licences::service::requests::{
     AddToBatchRequest, BatchStepRequest, LicenceInput, NewBatch, RecordLicenceRequest,
 };
-use crate::wire::{decode_reason, decode_request_id, decode_uuid, encode_day, text_or_empty};
+use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_licence_number};
+use crate::wire::{
+    decode_override_reason, decode_reason, decode_request_id, decode_uuid, encode_day,
+    text_or_empty,
+};
 
-const MAX_LICENCE_NUMBER_CHARS: usize = 40;
 const MAX_ISSUER_CHARS: usize = 200;
 
 pub(crate) fn decode_create_batch(
@@ -96,16 +99,17 @@ pub(crate) fn decode_record_licence(
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let id = decode_uuid(&mut violations, "batch_id", &message.batch_id);
-    let number = violations.text(
-        "licence_number",
-        &message.licence_number,
-        MAX_LICENCE_NUMBER_CHARS,
-    );
+    let number = if message.simulated {
+        violations.text("licence_number", &message.licence_number, MAX_NUMBER_CHARS)
+    } else {
+        decode_licence_number(&mut violations, &message.licence_number)
+    };
     let issuer = violations.text("issuer", &message.issuer, MAX_ISSUER_CHARS);
     let valid_until = violations.optional_day("valid_until", message.valid_until);
     let issued = violations.day("issued", message.issued);
     violations.check(message.quantity > 0, "quantity", FieldFault::missing);
 
+    let override_reason = decode_override_reason(&mut violations, &message.override_reason);
     let read_submission = message.submit_time.as_ref().and_then(wire::instant);
     violations.check(
         read_submission.is_some() == message.submit_time.is_some(),
@@ -124,6 +128,7 @@ pub(crate) fn decode_record_licence(
     Ok(RecordLicenceRequest {
         submits_open_batch: message.submit_open_batch,
         read_submission,
+        override_reason,
         request_id,
         batch_id: id,
         record: violations.finish_with(record)?,

@@ -10,6 +10,7 @@ use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
+use tongguan_cars::DATA_LOST_HEADER;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{StreamCursor, Tenant};
 use tonic::Code;
@@ -41,6 +42,13 @@ pub(crate) struct PublicationCount {
     pub(crate) has_lost_data: bool,
 }
 
+/// The events of a peer, from a position on.
+pub(crate) struct OpenedStream {
+    pub(crate) events: BoxStream<'static, Result<PeerEvent, PeerError>>,
+    /// True if the peer has a loss on record that is not acknowledged.
+    pub(crate) has_lost_data: bool,
+}
+
 impl PeerClients {
     /// Opens a peer's event stream after a resume token.
     pub(crate) async fn open_event_stream(
@@ -48,7 +56,7 @@ impl PeerClients {
         tenant: &Tenant,
         feed: PeerEventStream,
         after: StreamCursor,
-    ) -> Result<BoxStream<'static, Result<PeerEvent, PeerError>>, PeerError> {
+    ) -> Result<OpenedStream, PeerError> {
         match feed {
             PeerEventStream::Vehicles => {
                 let request = registry::WatchVehiclesRequest {
@@ -56,13 +64,18 @@ impl PeerClients {
                     resume_event_id: after.event_id,
                 };
                 let mut client = VehicleRegistryClient::new(self.peers.registry.clone());
-                let events = client
+                let response = client
                     .watch_vehicles(self.identity.request(tenant, request))
                     .await
-                    .map_err(map_peer_error("registry"))?
-                    .into_inner()
-                    .map_err(map_peer_error("registry"));
-                Ok(events.map_ok(decode_vehicle_event).boxed())
+                    .map_err(map_peer_error("registry"))?;
+                Ok(OpenedStream {
+                    has_lost_data: response.metadata().contains_key(DATA_LOST_HEADER),
+                    events: response
+                        .into_inner()
+                        .map_err(map_peer_error("registry"))
+                        .map_ok(decode_vehicle_event)
+                        .boxed(),
+                })
             }
             PeerEventStream::Inspections => {
                 let request = inspection::WatchInspectionsRequest {
@@ -70,13 +83,18 @@ impl PeerClients {
                     resume_event_id: after.event_id,
                 };
                 let mut client = InspectionIntakeClient::new(self.peers.inspection.clone());
-                let events = client
+                let response = client
                     .watch_inspections(self.identity.request(tenant, request))
                     .await
-                    .map_err(map_peer_error("inspection"))?
-                    .into_inner()
-                    .map_err(map_peer_error("inspection"));
-                Ok(events.map_ok(decode_inspection_event).boxed())
+                    .map_err(map_peer_error("inspection"))?;
+                Ok(OpenedStream {
+                    has_lost_data: response.metadata().contains_key(DATA_LOST_HEADER),
+                    events: response
+                        .into_inner()
+                        .map_err(map_peer_error("inspection"))
+                        .map_ok(decode_inspection_event)
+                        .boxed(),
+                })
             }
         }
     }

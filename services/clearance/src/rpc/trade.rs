@@ -542,16 +542,15 @@ impl ExportTrade for TradeHandlers {
         let write = self
             .begin_write(&caller, &request.request_id, &request)
             .await?;
-        let id = requests::decode_licence_correction(&request.batch_id, &request.licence_number)?;
+        let (id, number) =
+            requests::decode_licence_correction(&request.batch_id, &request.licence_number)?;
         let caller = self
             .service
             .callers
             .switch_for_change(&caller, RecordId::Batch(id))
             .await?;
 
-        let work = self
-            .service
-            .correct_licence_number(&caller, id, &request.licence_number);
+        let work = self.service.correct_licence_number(&caller, id, &number);
         write.run_once(Box::pin(work.map_ok(drop))).await?;
         Ok(Response::new(self.read_batch(&caller, id).await?))
     }
@@ -565,11 +564,10 @@ impl ExportTrade for TradeHandlers {
         let write = self
             .begin_write(&caller, &request.request_id, &request)
             .await?;
-        let id = requests::decode_licence_correction(&request.batch_id, &request.licence_number)?;
+        let (id, number) =
+            requests::decode_licence_correction(&request.batch_id, &request.licence_number)?;
 
-        let work = self
-            .service
-            .correct_reported_licence(&caller, id, &request.licence_number);
+        let work = self.service.correct_reported_licence(&caller, id, &number);
         write.run_once(Box::pin(work.map_ok(drop))).await?;
         Ok(Response::new(self.read_batch(&caller, id).await?))
     }
@@ -641,11 +639,9 @@ impl ExportTrade for TradeHandlers {
         let write = self
             .begin_write(&caller, &request.request_id, &request)
             .await?;
-        let id = requests::decode_exit_correction(&request)?;
+        let (id, number) = requests::decode_exit_correction(&request)?;
 
-        let work = self
-            .service
-            .correct_reported_exit(&caller, id, request.declaration_number);
+        let work = self.service.correct_reported_exit(&caller, id, number);
         write.run_once(Box::pin(work)).await?;
         self.respond_with_car(&caller, id).await
     }
@@ -677,11 +673,9 @@ impl ExportTrade for TradeHandlers {
         let write = self
             .begin_write(&caller, &request.request_id, &request)
             .await?;
-        let id = requests::decode_deregistration_correction(&request)?;
+        let (id, number) = requests::decode_deregistration_correction(&request)?;
 
-        let work = self
-            .service
-            .correct_deregistration(&caller, id, request.document);
+        let work = self.service.correct_deregistration(&caller, id, number);
         write.run_once(Box::pin(work)).await?;
         self.respond_with_car(&caller, id).await
     }

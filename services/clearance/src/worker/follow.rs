@@ -157,14 +157,17 @@ impl Worker {
 
         let stopping = self.tasks.stopping();
         let cursor = self.queue.read_cursor(tenant, feed).await?;
-        let events = match self.peers.open_event_stream(tenant, feed, cursor).await {
+        let opened = match self.peers.open_event_stream(tenant, feed, cursor).await {
             Err(error) if error.is_position_lost() => {
                 return self.start_over(&lease, tenant, feed).await;
             }
-            events => events?,
+            opened => opened?,
         };
+        if opened.has_lost_data {
+            losses::record(self.queue.database(), feed.service(), self.clock.now()).await?;
+        }
         let started_at = tokio::time::Instant::now();
-        let mut events = events.ready_chunks(MAX_EVENTS_PER_COMMIT);
+        let mut events = opened.events.ready_chunks(MAX_EVENTS_PER_COMMIT);
         let mut max_silence = self.config.fit_into_knowledge_age(FIRST_SILENCE);
 
         loop {
@@ -256,8 +259,10 @@ impl Worker {
             let opened =
                 tokio::time::timeout(timeout, self.peers.open_event_stream(tenant, feed, cursor))
                     .await;
-            if matches!(opened, Ok(Err(error)) if error.is_position_lost()) {
-                return Ok(true);
+            match opened {
+                Ok(Ok(opened)) if opened.has_lost_data => return Ok(true),
+                Ok(Err(error)) if error.is_position_lost() => return Ok(true),
+                _ => {}
             }
         }
 

@@ -261,7 +261,7 @@ fn expiry_timer_ends_only_expired_reservations_and_certificates() {
         id: Uuid::nil(),
         holder: "customs-1".to_owned(),
         organisation: false,
-        movement: "D-2".to_owned(),
+        movement: "310120260000000002".to_owned(),
         until: noon() + Duration::HOUR,
         since: noon(),
     };

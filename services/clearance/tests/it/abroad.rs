@@ -55,6 +55,7 @@ async fn certificate_presented_in_the_wrong_country_alerts_officer_and_issuer(db
         .unwrap()
         .into_inner();
     let arrival = pb::RecordArrivalRequest {
+        accept_test: true,
         presented: Some(pb::record_arrival_request::Presented::QrText(qr.clone())),
         ..Default::default()
     };
@@ -166,7 +167,10 @@ async fn a_tenants_own_officer_cannot_undo_what_an_authority_recorded(db: Databa
         .check_certificate(env.request_as(CUSTOMS, check("white")))
         .await
         .unwrap();
-    let refusal = env.reserve_certificate(&id, "D-1").await.unwrap_err();
+    let refusal = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(error_reason(&refusal), "RECORDED_BY_AUTHORITY");
 
     client
@@ -174,7 +178,10 @@ async fn a_tenants_own_officer_cannot_undo_what_an_authority_recorded(db: Databa
         .await
         .unwrap();
 
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     let consume = pb::ConsumeCertificateRequest {
         accept_test: true,
         certificate_id: id.clone(),

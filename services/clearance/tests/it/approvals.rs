@@ -15,7 +15,7 @@ on_every_database! { tongguan_clearance::migrations();
     failed_inspection_stops_the_use_of_a_reserved_certificate,
     stolen_car_gets_no_amended_certificate,
     outage_of_the_inspection_service_approves_no_car_and_hides_no_theft,
-    car_that_differs_from_its_licence_application_gets_no_certificate,
+    car_that_differs_from_its_licence_application_gets_no_licence,
     only_the_licensing_authority_amends_what_its_licence_names,
 }
 
@@ -37,7 +37,10 @@ async fn withdrawn_inspection_stops_a_reservation(db: Database) {
     let (case_id, id) = env.certified_case().await;
     env.mock_peers.lock_script().inspection = None;
 
-    let refusal = env.reserve_certificate(&id, "D-1").await.unwrap_err();
+    let refusal = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap_err();
 
     assert_eq!(error_reason(&refusal), "CERTIFICATE_NOT_LIVE");
     assert!(
@@ -52,7 +55,7 @@ async fn failed_inspection_stops_the_use_of_a_reserved_certificate(db: Database)
     let env = TestEnv::with_database(db).await;
     let (_, certificate_id) = env.certified_case().await;
     let reservation = env
-        .reserve_certificate(&certificate_id, "D-1")
+        .reserve_certificate(&certificate_id, "310120260000000001")
         .await
         .unwrap();
     if let Some(inspection) = &mut env.mock_peers.lock_script().inspection {
@@ -99,7 +102,10 @@ async fn outage_of_the_inspection_service_approves_no_car_and_hides_no_theft(db:
     let (_, id) = env.certified_case().await;
     env.mock_peers.inspection.fail_next(100, Code::Unavailable);
 
-    let outage = env.reserve_certificate(&id, "D-1").await.unwrap_err();
+    let outage = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(outage.code(), Code::Unavailable);
     assert_eq!(
         env.get_certificate(&id).await.state(),
@@ -107,17 +113,21 @@ async fn outage_of_the_inspection_service_approves_no_car_and_hides_no_theft(db:
     );
 
     env.record_theft_without_event();
-    let refusal = env.reserve_certificate(&id, "D-1").await.unwrap_err();
+    let refusal = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(error_reason(&refusal), "CERTIFICATE_NOT_LIVE");
 }
 
-async fn car_that_differs_from_its_licence_application_gets_no_certificate(db: Database) {
+async fn car_that_differs_from_its_licence_application_gets_no_licence(db: Database) {
     let env = TestEnv::with_database(db).await;
     let case_id = env.ready_case().await;
     let batch_id = env.submit_new_batch(&case_id).await;
     env.change_manufacturer_without_event();
 
-    env.record_licence(&batch_id).await.unwrap();
+    let refusal = env.record_licence(&batch_id).await.unwrap_err();
+    assert_eq!(error_reason(&refusal), "LICENCE_RULE");
 
     let case = env
         .wait_for_state(&case_id, pb::CaseState::NeedsInformation)

@@ -47,6 +47,7 @@ pub(crate) async fn record_arrival(
     vin: &str,
 ) -> Result<pb::Export, Status> {
     let arrival = pb::RecordArrivalRequest {
+        accept_test: true,
         request_id: request_id.into(),
         presented: Some(pb::record_arrival_request::Presented::QrText(qr.into())),
         seen: Some(pb::SeenOnCar {
@@ -146,7 +147,7 @@ async fn car_not_cleared_by_customs_fails_verification_abroad(db: Database) {
             .reason;
         assert_eq!(reason, "CERTIFICATE_NOT_USED");
         // A reservation alone does not let the car leave.
-        let _ = env.reserve_certificate(&id, "D-1").await;
+        let _ = env.reserve_certificate(&id, "310120260000000001").await;
     }
 }
 
@@ -159,6 +160,7 @@ async fn manifest_of_exported_cars_is_valid(db: Database) {
             qr_texts: vec![qr.clone()],
             vins: vec![VIN.to_owned()],
             side: side.into(),
+            accept_test: true,
             ..Default::default()
         };
         let answer = env.client.clone().verify_manifest(ship).await.unwrap();

@@ -7,7 +7,7 @@ use tonic::{Code, Response, Status};
 
 use crate::arrivals::{export_car, record_arrival};
 use crate::decisions::error_reason;
-use crate::later_changes::theft_prohibition;
+use crate::later_changes::{seizure_prohibition, theft_prohibition};
 use crate::licences::certify_two_cars_on_one_licence;
 use crate::test_env::{CUSTOMS, EXPORTER, OFFICER, TestCaller, TestEnv, VIN, date};
 
@@ -18,7 +18,7 @@ on_every_database! { tongguan_clearance::migrations();
     a_mistyped_declaration_is_corrected_on_every_car_of_the_licence,
     mistaken_certificate_use_can_be_undone_until_the_car_has_left,
     undoing_customs_use_of_a_stolen_cars_certificate_suspends_it,
-    undoing_a_use_after_the_theft_report_is_lifted_restores_the_certificate,
+    undoing_a_use_after_a_seizure_is_lifted_restores_the_certificate,
 }
 
 impl TestEnv {
@@ -100,7 +100,10 @@ impl TestEnv {
 async fn stolen_car_is_stopped_at_customs_before_the_registry_event_arrives(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     let says = |prohibitions| {
         let mut script = env.mock_peers.lock_script();
         script.vehicle.as_mut().unwrap().prohibitions = prohibitions;
@@ -119,11 +122,16 @@ async fn stolen_car_is_stopped_at_customs_before_the_registry_event_arrives(db: 
     let certificate = env.get_certificate(&id).await;
     assert_eq!(certificate.state(), pb::certificate::State::Suspended);
 
-    let refused = env.reserve_certificate(&id, "D-1").await.unwrap_err();
+    let refused = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(error_reason(&refused), "CERTIFICATE_NOT_LIVE");
 
     env.set_prohibitions(Vec::new());
-    env.wait_for_event(&case_id, "CERTIFICATE_REINSTATED").await;
+    env.override_by_two_officers("commerce", &case_id, pb::decision::Outcome::Ready)
+        .await
+        .unwrap();
     says(theft_prohibition());
     // A check alone finds the theft too.
     let check = pb::CheckCertificateRequest {
@@ -144,7 +152,10 @@ async fn stolen_car_is_stopped_at_customs_before_the_registry_event_arrives(db: 
 async fn certificate_cannot_be_used_while_the_registry_is_down(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (_, id) = env.certified_case().await;
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     env.mock_peers.registry.fail_next(1, Code::Unavailable);
     let refused = env
         .consume_certificate(&id, &reservation)
@@ -208,7 +219,10 @@ async fn authority_finds_certificates_by_vin_licence_or_declaration_number(db: D
             assert_eq!(certificates, [], "{tenant} finds it by {numbers:?}");
         }
     }
-    for other in [search("", "26-AB-100002", ""), search(VIN, licence, "D-1")] {
+    for other in [
+        search("", "26-AB-100002", ""),
+        search(VIN, licence, "310120260000000001"),
+    ] {
         assert_eq!(find("customs", CUSTOMS, other).await.unwrap(), []);
     }
     let refused = find("customs", CUSTOMS, search("", "", ""))
@@ -239,32 +253,47 @@ async fn authority_finds_certificates_by_vin_licence_or_declaration_number(db: D
 async fn a_mistyped_declaration_is_corrected_on_every_car_of_the_licence(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (batch_id, [(left, used), (other, held)]) = certify_two_cars_on_one_licence(&env).await;
-    let refused = env.correct_declaration(&used, "D-1").await.unwrap_err();
+    let refused = env
+        .correct_declaration(&used, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(error_reason(&refused), "CERTIFICATE_NOT_USED");
 
-    let reservation = env.reserve_certificate(&used, "D-l").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&used, "310120260000000071")
+        .await
+        .unwrap();
     env.consume_certificate(&used, &reservation).await.unwrap();
-    let second = env.reserve_certificate(&held, "D-l").await.unwrap();
-    env.record_exit(&left, "D-l").await.unwrap();
+    let second = env
+        .reserve_certificate(&held, "310120260000000071")
+        .await
+        .unwrap();
+    env.record_exit(&left, "310120260000000071").await.unwrap();
 
-    env.correct_declaration(&used, "D-1").await.unwrap();
+    env.correct_declaration(&used, "310120260000000001")
+        .await
+        .unwrap();
     for case_id in [&left, &other] {
         let event = env.wait_for_event(case_id, "DECLARATION_CORRECTED").await;
         assert_eq!(event.actor, CUSTOMS.0);
-        let reason = "D-l is D-1: a digit was mistyped at the counter";
+        let reason =
+            "310120260000000071 is 310120260000000001: a digit was mistyped at the counter";
         assert_eq!(event.reason, reason);
     }
-    assert_eq!(env.declaration_of(&batch_id).await, "D-1");
+    assert_eq!(env.declaration_of(&batch_id).await, "310120260000000001");
 
-    let same = env.correct_declaration(&used, "D-1").await.unwrap_err();
+    let same = env
+        .correct_declaration(&used, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(error_reason(&same), "INVALID_FIELDS");
 
     // The second car leaves under the corrected number.
     env.consume_certificate(&held, &second).await.unwrap();
-    env.record_exit(&other, "D-1").await.unwrap();
+    env.record_exit(&other, "310120260000000001").await.unwrap();
     let qr = env.get_certificate(&held).await.qr_text;
     let left = env.verify(&qr).await.export.unwrap();
-    assert_eq!(left.declaration_number, "D-1");
+    assert_eq!(left.declaration_number, "310120260000000001");
 }
 
 async fn mistaken_certificate_use_can_be_undone_until_the_car_has_left(db: Database) {
@@ -297,7 +326,10 @@ async fn mistaken_certificate_use_can_be_undone_until_the_car_has_left(db: Datab
     // No car left under the first declaration, so another declaration may clear the licence.
     assert_eq!(env.declaration_of(&batch_id).await, "");
 
-    let reservation = env.reserve_certificate(&id, "D-2").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000002")
+        .await
+        .unwrap();
     env.consume_certificate(&id, &reservation).await.unwrap();
     record_arrival(&env, "customs-abroad", &qr, "", VIN)
         .await
@@ -305,7 +337,9 @@ async fn mistaken_certificate_use_can_be_undone_until_the_car_has_left(db: Datab
     let refused = env.undo_use(&id, "u-2").await.unwrap_err();
     assert_eq!(error_reason(&refused), "CERTIFICATE_USED");
 
-    env.record_exit(&case_id, "D-2").await.unwrap();
+    env.record_exit(&case_id, "310120260000000002")
+        .await
+        .unwrap();
     assert!(env.undo_use(&id, "u-3").await.is_err());
 }
 
@@ -324,11 +358,11 @@ async fn undoing_customs_use_of_a_stolen_cars_certificate_suspends_it(db: Databa
     assert_eq!(error_reason(&refused.unwrap_err()), "RULE_PROHIBITS");
 }
 
-async fn undoing_a_use_after_the_theft_report_is_lifted_restores_the_certificate(db: Database) {
+async fn undoing_a_use_after_a_seizure_is_lifted_restores_the_certificate(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
     export_car(&env, &id).await;
-    env.set_prohibitions(theft_prohibition());
+    env.set_prohibitions(seizure_prohibition());
     env.wait_for_event(&case_id, "EVIDENCE_CHANGED_AFTER_USE")
         .await;
     {
@@ -338,5 +372,7 @@ async fn undoing_a_use_after_the_theft_report_is_lifted_restores_the_certificate
     }
     env.undo_use(&id, "").await.unwrap();
     env.wait_for_event(&case_id, "CERTIFICATE_REINSTATED").await;
-    env.reserve_certificate(&id, "D-2").await.unwrap();
+    env.reserve_certificate(&id, "310120260000000002")
+        .await
+        .unwrap();
 }

@@ -46,7 +46,7 @@ async fn reserve_with_car(
     let reserve = pb::ReserveCertificateRequest {
         accept_test: true,
         certificate_id: id.into(),
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         seen,
         override_reason: override_reason.into(),
         ..Default::default()

@@ -321,7 +321,7 @@ async fn illegal_transition_error_lists_the_allowed_steps(db: Database) {
     let exit = pb::RecordExitRequest {
         case_id,
         date: Some(date(2026, 3, 3)),
-        declaration_number: "D-1".into(),
+        declaration_number: "310120260000000001".into(),
         ..Default::default()
     };
     let refused = env

@@ -180,7 +180,7 @@ async fn verification_detects_a_different_car(db: Database) {
 async fn one_concurrent_reservation_wins_and_later_expires(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    let movements: Vec<String> = (0..8).map(|n| format!("D-{n}")).collect();
+    let movements: Vec<String> = (0..8).map(|n| format!("31012026000000000{n}")).collect();
     let tries = movements
         .iter()
         .map(|movement| env.reserve_certificate(&id, movement));
@@ -204,7 +204,10 @@ async fn one_concurrent_reservation_wins_and_later_expires(db: Database) {
     env.wait_for_state(&case_id, pb::CaseState::Certified).await;
     assert_eq!(env.verify(&qr).await.verdict(), pb::Verdict::Valid);
 
-    let reservation = env.reserve_certificate(&id, "D-9").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000009")
+        .await
+        .unwrap();
     let release = pb::ReleaseReservationRequest {
         certificate_id: id.clone(),
         reservation_id: reservation.reservation_id,
@@ -223,11 +226,14 @@ async fn one_concurrent_reservation_wins_and_later_expires(db: Database) {
 async fn a_certificate_is_used_once_and_the_car_leaves_under_it(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     let exit = pb::RecordExitRequest {
         case_id,
         date: Some(date(2026, 3, 2)),
-        declaration_number: "D-1".into(),
+        declaration_number: "310120260000000001".into(),
         ..Default::default()
     };
     let early = env
@@ -310,7 +316,7 @@ async fn return_of_an_exported_car_is_refused_and_deregistration_stays_due(db: D
     let back = pb::RecordExitRequest {
         case_id: case_id.clone(),
         date: Some(date(2026, 3, 20)),
-        declaration_number: "I-1".into(),
+        declaration_number: "310120261000000001".into(),
         direction: pb::record_exit_request::Direction::Return.into(),
         ..Default::default()
     };
@@ -362,7 +368,7 @@ async fn return_of_an_exported_car_is_refused_and_deregistration_stays_due(db: D
     let close = pb::RecordDeregistrationRequest {
         case_id,
         date: Some(date(2026, 5, 21)),
-        document: "注销 1".into(),
+        document: "注销 000001".into(),
         ..Default::default()
     };
     let closed = env
@@ -409,7 +415,10 @@ async fn a_revoked_certificate_is_never_valid_again(db: Database) {
         pb::Verdict::Revoked
     );
 
-    let refused = env.reserve_certificate(&id, "D-1").await.unwrap_err();
+    let refused = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(
         refused.get_details_error_info().unwrap().reason,
         "CERTIFICATE_NOT_LIVE"
@@ -477,7 +486,7 @@ async fn an_unused_certificate_expires_with_its_licence(db: Database) {
     let certificate = env.get_certificate(&id).await;
     assert_eq!(certificate.state(), pb::certificate::State::Expired);
     assert_eq!(
-        env.reserve_certificate(&id, "D-1")
+        env.reserve_certificate(&id, "310120260000000001")
             .await
             .unwrap_err()
             .code(),

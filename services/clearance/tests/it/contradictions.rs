@@ -271,7 +271,7 @@ async fn certificate_expires_at_its_earliest_limit_and_names_it(db: Database) {
         let batch_id = env.submit_new_batch(&case_id).await;
         let mut client = env.client.clone();
         let record = pb::RecordLicenceRequest {
-            licence_number: format!("26-AB-{limit:?}-{}", last.month),
+            licence_number: format!("26-AB-{:03}{:03}", limit as i32, last.month),
             valid_until: Some(licensed),
             ..licence_request(&batch_id)
         };
@@ -413,7 +413,7 @@ async fn what_was_taken_back_stops_no_certificate_of_an_earlier_release(db: Data
     let request = pb::ReserveCertificateRequest {
         accept_test: true,
         certificate_id,
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         ..Default::default()
     };
     let reservation = env
@@ -434,11 +434,11 @@ async fn certificate_issued_before_the_checks_existed_stays_valid(db: Database) 
         env.mock_peers.lock_script().vehicle_events.push(VIN.into());
     };
     tell(55);
-    // Events are processed in order: the new number of seats must not suspend the certificate, only the theft must.
-    env.set_prohibitions(crate::later_changes::theft_prohibition());
+    // Events are processed in order: the new number of seats must not suspend the certificate, only the seizure must.
+    env.set_prohibitions(crate::later_changes::seizure_prohibition());
     let event = env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     assert_eq!(event.certificate_id, certificate_id);
-    assert!(event.reason.contains("police status C"), "{}", event.reason);
+    assert!(event.reason.contains("police status K"), "{}", event.reason);
 
     env.set_prohibitions(Vec::new());
     env.wait_for_event(&case_id, "CERTIFICATE_REINSTATED").await;

@@ -27,7 +27,10 @@ on_every_database! { tongguan_clearance::migrations();
 async fn override_reason_for_a_mismatching_car_is_recorded(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     let mut client = env.client.clone();
     let seen = pb::SeenOnCar {
         vin: VIN.into(),
@@ -91,7 +94,10 @@ async fn override_reason_for_a_mismatching_car_is_recorded(db: Database) {
 async fn release_and_revocation_are_idempotent(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     let release = || {
         let release = pb::ReleaseReservationRequest {
             request_id: "r-1".into(),
@@ -105,7 +111,9 @@ async fn release_and_revocation_are_idempotent(db: Database) {
     };
     let released = release().await.map(Response::into_inner).unwrap();
     // Another movement now holds the certificate; repeating the first release does not end that hold.
-    env.reserve_certificate(&id, "D-2").await.unwrap();
+    env.reserve_certificate(&id, "310120260000000002")
+        .await
+        .unwrap();
     let again = release().await.map(Response::into_inner).unwrap();
     assert_eq!(again, released);
 
@@ -137,7 +145,7 @@ async fn only_the_reserving_organisation_can_consume_or_release(db: Database) {
     let reserve = pb::ReserveCertificateRequest {
         accept_test: true,
         certificate_id: id.clone(),
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         ..Default::default()
     };
     let mut client = env.client.clone();
@@ -179,7 +187,7 @@ async fn request_id_of_one_officer_is_not_replayed_for_another(db: Database) {
             accept_test: true,
             request_id: "r-1".into(),
             certificate_id: certificate_id.clone(),
-            movement: "D-1".into(),
+            movement: "310120260000000001".into(),
             ..Default::default()
         };
         let sun = TestCaller("sun", Role::CustomsOfficer, first);
@@ -259,7 +267,7 @@ async fn authority_acts_on_any_exporters_case_and_receives_its_later_events(db: 
         accept_test: true,
         request_id: "r-1".into(),
         certificate_id: certificate_id.clone(),
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         ..Default::default()
     };
     let reservation =
@@ -283,7 +291,7 @@ async fn authority_acts_on_any_exporters_case_and_receives_its_later_events(db: 
         request_id: "x-1".into(),
         case_id: case_id.clone(),
         date: Some(date(2026, 3, 2)),
-        declaration_number: "D-1".into(),
+        declaration_number: "310120260000000001".into(),
         ..Default::default()
     };
     for _ in 0..2 {
@@ -399,6 +407,7 @@ async fn manifest_is_verified_in_one_call(db: Database) {
         let ship = pb::VerifyManifestRequest {
             qr_texts: qr_texts.iter().map(|text| (*text).to_owned()).collect(),
             vins: vins.iter().map(|vin| (*vin).to_owned()).collect(),
+            accept_test: true,
             ..Default::default()
         };
         let answer = env.client.clone().verify_manifest(ship).await;

@@ -68,6 +68,7 @@ fn only_numbers() -> pb::ExportDeclaration {
     pb::ExportDeclaration {
         declaration_number: NUMBER.into(),
         licence_number: "26ab100001".into(),
+        accept_test: true,
         ..Default::default()
     }
 }
@@ -250,6 +251,17 @@ impl TestEnv {
         case: &pb::Case,
         number: &str,
     ) -> pb::Reservation {
+        self.try_to_reserve_one_car(office, case, number)
+            .await
+            .unwrap()
+    }
+
+    async fn try_to_reserve_one_car(
+        &self,
+        office: Office,
+        case: &pb::Case,
+        number: &str,
+    ) -> Result<pb::Reservation, Status> {
         let request = pb::ReserveCertificateRequest {
             accept_test: true,
             certificate_id: case.certificate_id.clone(),
@@ -261,7 +273,7 @@ impl TestEnv {
             .clone()
             .reserve_certificate(self.request_from(office, request))
             .await;
-        reserved.unwrap().into_inner()
+        reserved.map(tonic::Response::into_inner)
     }
 
     async fn clear_one_car(&self, office: Office, case: &pb::Case) {
@@ -489,8 +501,11 @@ async fn declaration_that_was_begun_car_by_car_is_finished(db: Database) {
         .reserve_one_car(ALASHANKOU, &cases[2], RIVAL_NUMBER)
         .await;
     assert_eq!(list_codes(&rival.warnings), [""; 0]);
-    let beside_rival = env.reserve_one_car(KHORGOS, &cases[1], NUMBER).await;
-    assert_eq!(list_codes(&beside_rival.warnings), ["OTHER_DECLARATION"]);
+    let beside_rival = env.try_to_reserve_one_car(KHORGOS, &cases[1], NUMBER).await;
+    assert_eq!(
+        list_faults(&beside_rival.unwrap_err()),
+        ["movement OTHER_DECLARATION"]
+    );
     let release = pb::ReleaseReservationRequest {
         certificate_id: rival.certificate_id,
         reservation_id: rival.reservation_id,

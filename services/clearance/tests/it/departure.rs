@@ -7,7 +7,10 @@ use crate::test_env::{CUSTOMS, TestEnv, date};
 /// Returns a case whose car has left.
 pub(crate) async fn export_new_car(env: &TestEnv) -> String {
     let (case_id, certificate) = env.certified_case().await;
-    let reservation = env.reserve_certificate(&certificate, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&certificate, "310120260000000001")
+        .await
+        .unwrap();
     let consume = pb::ConsumeCertificateRequest {
         accept_test: true,
         certificate_id: certificate,
@@ -22,7 +25,7 @@ pub(crate) async fn export_new_car(env: &TestEnv) -> String {
     let exit = pb::RecordExitRequest {
         case_id: case_id.clone(),
         date: Some(date(2026, 3, 2)),
-        declaration_number: "D-1".into(),
+        declaration_number: "310120260000000001".into(),
         ..Default::default()
     };
     client

@@ -20,7 +20,7 @@ use tongguan_vocabulary::Clock;
 use tonic::{Response, Status};
 
 use crate::filing::{self, OTHER};
-use crate::later_changes::theft_prohibition;
+use crate::later_changes::seizure_prohibition;
 use crate::peers::MockPeers;
 use crate::test_env::{
     CODE, CUSTOMS, EXPORTER, OFFICER, TestEnv, VIN, date, licence_request, open_request,
@@ -223,7 +223,12 @@ impl ProcessRun {
         };
         let mut trade = env.trade.clone();
         let submitted = trade.batch_submit_cars(env.request_as(EXPORTER, submit));
-        self.call_and_record(&step, submitted).await;
+        // A repetition shows the car as it is then, so only the outcome must stay the same.
+        let problem = async {
+            let response = submitted.await?;
+            Ok(response.map(|mut submitted| submitted.results.remove(0).problem))
+        };
+        assert_eq!(self.call_and_record(&step, problem).await, None);
         env.wait_until(&case_id, |case| case.decision.is_some())
             .await;
         case_id
@@ -264,7 +269,7 @@ impl ProcessRun {
             return;
         }
         self.begin_step("suspend");
-        for prohibitions in [theft_prohibition(), Vec::new()] {
+        for prohibitions in [seizure_prohibition(), Vec::new()] {
             let held_back = !prohibitions.is_empty();
             self.env.set_prohibitions(prohibitions);
             let is_settled = |case: &pb::Case| case.suspended_because.is_empty() != held_back;
@@ -281,7 +286,7 @@ impl ProcessRun {
             accept_test: true,
             request_id: step.into(),
             certificate_id: certificate_id.clone(),
-            movement: "D-1".into(),
+            movement: "310120260000000001".into(),
             ..Default::default()
         };
         let reserving = client.reserve_certificate(env.request_as(CUSTOMS, reserve("reserve")));
@@ -321,7 +326,7 @@ impl ProcessRun {
             request_id: "exit".into(),
             case_id: case_id.clone(),
             date: Some(date(2026, 3, 2)),
-            declaration_number: "D-1".into(),
+            declaration_number: "310120260000000001".into(),
             ..Default::default()
         };
         let exited = client.record_exit(env.request_as(CUSTOMS, exit));
@@ -339,7 +344,7 @@ impl ProcessRun {
             request_id: "deregister".into(),
             case_id,
             date: Some(date(2026, 3, 2)),
-            document: "注销 1".into(),
+            document: "注销 000001".into(),
         };
         let closed = client.record_deregistration(env.request_as(EXPORTER, close));
         self.call_and_record("deregister", closed).await;

@@ -15,7 +15,7 @@ use crate::test_env::{CUSTOMS, EXPORTER, OFFICER, OTHER_EXPORTER, TestCaller, Te
 
 on_every_database! { tongguan_clearance::migrations();
     stolen_flag_event_reopens_a_ready_case,
-    a_stolen_flag_suspends_a_certificate_until_it_is_lifted,
+    seizure_suspends_a_certificate_until_it_is_lifted,
     withdrawn_inspection_reopens_a_ready_case,
     replaced_inspection_suspends_the_certificate_until_an_officer_reinstates_it,
     officer_cannot_accept_a_newer_failed_inspection,
@@ -38,6 +38,15 @@ pub(crate) fn theft_prohibition() -> Vec<registry::Prohibition> {
         number: 4,
         code: "OBTAINED_BY_CRIME".into(),
         fact: "police status C".into(),
+    }]
+}
+
+/// A ban whose end, unlike that of a theft, needs no confirmation.
+pub(crate) fn seizure_prohibition() -> Vec<registry::Prohibition> {
+    vec![registry::Prohibition {
+        number: 3,
+        code: "SEIZED".into(),
+        fact: "police status K".into(),
     }]
 }
 
@@ -114,10 +123,10 @@ async fn stolen_flag_event_reopens_a_ready_case(db: Database) {
     assert_eq!(case.suspended_because, "");
 }
 
-async fn a_stolen_flag_suspends_a_certificate_until_it_is_lifted(db: Database) {
+async fn seizure_suspends_a_certificate_until_it_is_lifted(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    env.set_prohibitions(theft_prohibition());
+    env.set_prohibitions(seizure_prohibition());
     let event = env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     assert_eq!(event.certificate_id, id);
     assert_eq!(env.verification_verdict(&id).await, pb::Verdict::Revoked);
@@ -125,12 +134,15 @@ async fn a_stolen_flag_suspends_a_certificate_until_it_is_lifted(db: Database) {
     let certificate = env.get_certificate(&id).await;
     assert_eq!(certificate.state(), pb::certificate::State::Suspended);
 
-    let refused = env.reserve_certificate(&id, "D-1").await.unwrap_err();
+    let refused = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap_err();
     assert_eq!(refused.code(), Code::FailedPrecondition);
 
     let case = env.get_case(&case_id).await;
     assert_eq!(case.state(), pb::CaseState::Certified);
-    assert!(case.suspended_because.contains("police status C"));
+    assert!(case.suspended_because.contains("police status K"));
 
     let refused = env
         .decide_as_officer(&case_id, pb::decision::Outcome::Ready)
@@ -143,7 +155,9 @@ async fn a_stolen_flag_suspends_a_certificate_until_it_is_lifted(db: Database) {
     assert_eq!(env.verification_verdict(&id).await, pb::Verdict::Valid);
     assert_eq!(env.get_case(&case_id).await.suspended_because, "");
 
-    env.reserve_certificate(&id, "D-1").await.unwrap();
+    env.reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
 }
 
 async fn withdrawn_inspection_reopens_a_ready_case(db: Database) {
@@ -164,7 +178,7 @@ async fn replaced_inspection_suspends_the_certificate_until_an_officer_reinstate
     env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     // A more serious finding follows, and is then lifted.
     let suspended = "CERTIFICATE_SUSPENDED";
-    env.set_prohibitions(theft_prohibition());
+    env.set_prohibitions(seizure_prohibition());
     env.wait_for_event_count(&case_id, suspended, 2).await;
     let refused = env
         .decide_as_officer(&case_id, pb::decision::Outcome::Ready)
@@ -186,7 +200,7 @@ async fn replaced_inspection_suspends_the_certificate_until_an_officer_reinstate
     env.wait_for_event(&case_id, "CERTIFICATE_REINSTATED").await;
     assert_eq!(env.verification_verdict(&id).await, pb::Verdict::Valid);
 
-    env.set_prohibitions(theft_prohibition());
+    env.set_prohibitions(seizure_prohibition());
     env.wait_for_event_count(&case_id, suspended, 4).await;
 }
 
@@ -333,7 +347,10 @@ async fn officer_can_revoke_a_suspended_certificate_permanently(db: Database) {
 async fn suspension_ends_a_customs_reservation(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     env.set_prohibitions(theft_prohibition());
     env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     let consume = pb::ConsumeCertificateRequest {

@@ -475,19 +475,27 @@ async fn licence_covers_only_one_declaration(db: Database) {
     let refused = |status: tonic::Status| {
         let reason = status.get_details_error_info().unwrap().reason;
         assert_eq!(reason, "LICENCE_RULE");
-        assert!(status.message().contains("declaration D-1"), "{status}");
+        assert!(
+            status.message().contains("declaration 310120260000000001"),
+            "{status}"
+        );
     };
-    // Both certificates are reserved before either is used; the first one used decides the declaration.
-    let first = env.reserve_certificate(&used, "D-1").await.unwrap();
-    let second = env.reserve_certificate(&stayed, "D-2").await.unwrap();
+    let first = env
+        .reserve_certificate(&used, "310120260000000001")
+        .await
+        .unwrap();
+    let second = env.reserve_certificate(&stayed, "310120260000000002").await;
+    assert!(second.unwrap_err().message().contains("OTHER_DECLARATION"));
     consume(&used, &first).await.unwrap();
-    refused(consume(&stayed, &second).await.unwrap_err());
     let get = pb::GetLicenceBatchRequest { batch_id };
     let mut client = env.client.clone();
     let batch = client
         .get_licence_batch(env.request_as(EXPORTER, get))
         .await;
-    assert_eq!(batch.unwrap().into_inner().declaration_number, "D-1");
+    assert_eq!(
+        batch.unwrap().into_inner().declaration_number,
+        "310120260000000001"
+    );
 
     let exit = |declaration: &str| {
         let exit = pb::RecordExitRequest {
@@ -498,22 +506,23 @@ async fn licence_covers_only_one_declaration(db: Database) {
         };
         env.request_as(CUSTOMS, exit)
     };
-    refused(client.record_exit(exit("D-2")).await.unwrap_err());
-    let exited = client.record_exit(exit("D-1")).await.unwrap().into_inner();
+    refused(
+        client
+            .record_exit(exit("310120260000000002"))
+            .await
+            .unwrap_err(),
+    );
+    let exited = client
+        .record_exit(exit("310120260000000001"))
+        .await
+        .unwrap()
+        .into_inner();
     assert_eq!(exited.state(), pb::CaseState::Exited);
 
-    let release = pb::ReleaseReservationRequest {
-        certificate_id: stayed.clone(),
-        reservation_id: second.reservation_id,
-        ..Default::default()
-    };
-    let released = client.release_reservation(env.request_as(CUSTOMS, release));
-    released.await.unwrap();
-    refused(env.reserve_certificate(&stayed, "D-2").await.unwrap_err());
     // The unused certificate is invalidated, and the car can be on a new application.
     let invalidate = pb::InvalidateCertificateRequest {
         certificate_id: stayed,
-        reason: "it was not on declaration D-1".into(),
+        reason: "it was not on declaration 310120260000000001".into(),
         ..Default::default()
     };
     let revoked = client.invalidate_certificate(env.request_as(OFFICER, invalidate));

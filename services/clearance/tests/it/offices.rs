@@ -218,7 +218,7 @@ async fn declaration_data_combines_exporter_customs_and_registry_values(db: Data
     let reserve = pb::ReserveCertificateRequest {
         accept_test: true,
         certificate_id: id.clone(),
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         customs_office: "2201".into(),
         unique_consignment_reference: "6CN91310000MA1FL0AB1X-17".into(),
         ..Default::default()
@@ -238,7 +238,7 @@ async fn declaration_data_combines_exporter_customs_and_registry_values(db: Data
     );
     let stated = (&*data.customs_office, &*data.unique_consignment_reference);
     assert_eq!(stated, ("2201", "6CN91310000MA1FL0AB1X-17"));
-    assert_eq!(data.declaration_number, "D-1");
+    assert_eq!(data.declaration_number, "310120260000000001");
     assert_eq!(data.licence_number, "26-AB-100001");
 }
 

@@ -8,7 +8,7 @@ use tongguan_storage::{Database, losses, on, sqlx};
 use tongguan_testkit::on_every_database;
 
 use crate::filing::wait_for_two_ready_cases;
-use crate::later_changes::theft_prohibition;
+use crate::later_changes::seizure_prohibition;
 use crate::peers::{verdict_with_unmet_rule, with_pack_version};
 use crate::test_env::{EXPORTER, OFFICER, SECOND_OFFICER, TestEnv, date, open_request};
 
@@ -36,7 +36,7 @@ async fn accepted_requirement_lifts_a_suspension_but_does_not_cover_a_ban(db: Da
         .await
         .unwrap();
     // Another reason comes and goes, while the accepted one remains.
-    env.set_prohibitions(theft_prohibition());
+    env.set_prohibitions(seizure_prohibition());
     env.wait_for_event_count(&case_id, suspended, 2).await;
     env.set_prohibitions(Vec::new());
     let reinstated = "CERTIFICATE_REINSTATED";

@@ -30,7 +30,7 @@ impl TestEnv {
 
     async fn use_certificate(&self, certificate_id: String) {
         let reservation = self
-            .reserve_certificate(&certificate_id, "D-1")
+            .reserve_certificate(&certificate_id, "310120260000000001")
             .await
             .unwrap();
         let consume = pb::ConsumeCertificateRequest {
@@ -51,7 +51,7 @@ impl TestEnv {
         let close = pb::RecordDeregistrationRequest {
             case_id: case_id.into(),
             date: Some(date(2026, 3, day)),
-            document: "注销 1".into(),
+            document: "注销 000001".into(),
             ..Default::default()
         };
         let mut client = self.client.clone();
@@ -77,7 +77,7 @@ impl TestEnv {
         let exit = pb::RecordExitRequest {
             case_id: case_id.into(),
             date: Some(day),
-            declaration_number: "D-1".into(),
+            declaration_number: "310120260000000001".into(),
             ..Default::default()
         };
         let mut client = self.client.clone();

@@ -318,6 +318,7 @@ async fn certificate_after_an_officer_decision_shows_current_vehicle_data(db: Da
 async fn sandbox_certificates_are_always_marked_simulated(db: Database) {
     let config = Config {
         simulated: false,
+        no_authority: true,
         ..TestEnv::config()
     };
     let mut env = TestEnv::try_with_config(db, config).await.unwrap();

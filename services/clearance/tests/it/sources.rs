@@ -116,7 +116,7 @@ async fn certificate_shows_whether_an_authority_recorded_its_licence_and_customs
     let consume = pb::ConsumeCertificateRequest {
         accept_test: true,
         reservation_id: env
-            .reserve_certificate(&certificate_id, "D-1")
+            .reserve_certificate(&certificate_id, "310120260000000001")
             .await
             .unwrap()
             .reservation_id,

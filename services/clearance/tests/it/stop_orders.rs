@@ -395,7 +395,7 @@ async fn refusal_suspends_the_certificate_of_another_tenant(db: Database) {
         .unwrap();
 
     let refused = env
-        .reserve_certificate(&certificate, "D-1")
+        .reserve_certificate(&certificate, "310120260000000001")
         .await
         .unwrap_err();
     assert_eq!(error_reason(&refused), "CERTIFICATE_NOT_LIVE");

@@ -82,7 +82,10 @@ async fn service_and_library_reject_forgeries_for_the_same_reason() {
         1
     );
 
-    let reservation = env.reserve_certificate(&id, "D-1").await.unwrap();
+    let reservation = env
+        .reserve_certificate(&id, "310120260000000001")
+        .await
+        .unwrap();
     let until = (env.clock.now() + Duration::from_hours(24)).into();
     let reserved = Live::Reserved { until };
     assert_eq!(

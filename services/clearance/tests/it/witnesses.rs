@@ -161,7 +161,7 @@ async fn witness_disagreement_blocks_signing_reservation_and_verification(db: Da
     let state = pb::ReserveCertificateRequest {
         accept_test: true,
         certificate_id: id.clone(),
-        movement: "D-1".into(),
+        movement: "310120260000000001".into(),
         ..Default::default()
     };
     let state = client

@@ -1,11 +1,11 @@
 //! The stored files of a case's documents.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use axum::body::Body;
 use bytes::Bytes;
 use http::Response;
-use tongguan_api::clearance::v1::{Document, ListDocumentFilesRequest};
+use tongguan_api::clearance::v1::{Document, DocumentFile, ListDocumentFilesRequest};
 use tongguan_files::media::MediaType;
 
 use super::{Page, PageContext, validate_id};
@@ -14,11 +14,11 @@ use crate::api::{ApiError, default_if_refused};
 use crate::content::download_response;
 use crate::documents::DocumentNames;
 
-/// The hashes of the case's files that can be opened. Empty if the gateway is too old to store files.
-pub(super) async fn stored_hashes(
+/// The case's files that can be opened, by their hashes. Empty if the gateway is too old to store files.
+pub(super) async fn list_stored_files(
     context: &PageContext,
     case_id: &str,
-) -> Result<BTreeSet<String>, ApiError> {
+) -> Result<BTreeMap<String, DocumentFile>, ApiError> {
     let query = ListDocumentFilesRequest {
         case_id: case_id.to_owned(),
     };
@@ -28,7 +28,7 @@ pub(super) async fn stored_hashes(
         .files
         .into_iter()
         .filter(|file| file.erase_time.is_none())
-        .map(|file| file.sha256)
+        .map(|file| (file.sha256.clone(), file))
         .collect())
 }
 

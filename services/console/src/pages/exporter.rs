@@ -91,6 +91,7 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(moves::move_cars)
         .get(vin::show_form)
         .post(vin::correct)
+        .post(car_documents::confirm_document)
         .post(car_documents::remove_document)
         .get(car_page::show_car)
         .get(car_page::open_car_of_case)

@@ -7,7 +7,6 @@ use tongguan_api::inspection::v1::{
 use tongguan_cars::evidence::is_unanswered;
 use tongguan_language::Language;
 use tongguan_language::findings::describe_unmet_item;
-use tongguan_vocabulary::evidence::DAMAGE_FOUND;
 
 use super::anomalies::{AnomalyRow, list_anomalies_to_review};
 use super::inspector::{fetch_inspection_checklist, inspection_form_url, inspector_layout};
@@ -47,29 +46,23 @@ struct InspectionResultPage {
     anomalies: Vec<AnomalyRow>,
 }
 
-/// The code of the result to show. A service of 0.4.0 gives only the verdict.
-pub(super) fn read_conclusion(inspection: &Inspection) -> &'static str {
-    if inspection.conclusion == DAMAGE_FOUND {
-        DAMAGE_FOUND
-    } else {
-        inspection
-            .verdict()
-            .as_str_name()
-            .trim_start_matches("VERDICT_")
-    }
+pub(super) fn read_verdict_code(inspection: &Inspection) -> &'static str {
+    inspection
+        .verdict()
+        .as_str_name()
+        .trim_start_matches("VERDICT_")
 }
 
 impl InspectionResultPage {
     fn verdict_code(&self) -> &'static str {
-        read_conclusion(&self.inspection)
+        read_verdict_code(&self.inspection)
     }
 
     fn verdict_css_class(&self) -> &'static str {
         match self.inspection.verdict() {
-            _ if self.verdict_code() == DAMAGE_FOUND => "no",
             Verdict::Passed => "yes",
             Verdict::PassedWithWarnings => "if",
-            Verdict::Failed => "no",
+            Verdict::Failed | Verdict::DamageFound => "no",
             Verdict::Referred | Verdict::Unspecified => "need",
         }
     }

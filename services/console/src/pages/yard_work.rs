@@ -3,10 +3,9 @@
 use tongguan_api::clearance::v1::{InspectionOrder, ListInspectionOrdersRequest};
 use tongguan_api::inspection::v1::inspection::State;
 use tongguan_api::inspection::v1::{Inspection, InspectionBody, ListInspectionsRequest, Verdict};
-use tongguan_vocabulary::evidence::DAMAGE_FOUND;
 
 use super::PageContext;
-use super::inspected::read_conclusion;
+use super::inspected::read_verdict_code;
 use crate::api::ApiError;
 use crate::inspection_form::InspectionReportExt as _;
 use crate::locale::Locale;
@@ -30,7 +29,7 @@ pub(super) struct SentReport {
 impl SentReport {
     fn new(inspection: Inspection, locale: &Locale) -> Self {
         let verdict = inspection.verdict();
-        let verdict_label = locale.inspection_verdict_label(read_conclusion(&inspection));
+        let verdict_label = locale.inspection_verdict_label(read_verdict_code(&inspection));
 
         let (result, class) = match verdict {
             _ if inspection.state() != State::Current => {
@@ -40,9 +39,8 @@ impl SentReport {
                 text!(locale.language, "shipping-report-in-review"),
                 "waiting",
             ),
-            _ if inspection.conclusion == DAMAGE_FOUND => (verdict_label, "blocked"),
             Verdict::Passed | Verdict::PassedWithWarnings => (verdict_label, "done"),
-            Verdict::Failed => (verdict_label, "blocked"),
+            Verdict::Failed | Verdict::DamageFound => (verdict_label, "blocked"),
             Verdict::Referred | Verdict::Unspecified => (verdict_label, "waiting"),
         };
 

@@ -90,7 +90,6 @@ pub(super) fn describe_caller(
     });
 
     if !caller.scopes.allows("accounts.manage") {
-        installation.data_loss = false;
         installation.backup = None;
     }
     if installation != InstallationStatus::default() {

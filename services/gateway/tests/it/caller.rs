@@ -39,7 +39,9 @@ async fn reading_a_jobs_listing_returns_it_as_submitted_and_is_audited() {
     let env = test_env(FakePeers::default()).await;
     let token = env.token(&["gateway.read", "gateway.write"]);
     let facts = json!({ "vehicle.first_registered": "2021-05" });
-    let car = json!({ "key": "ad-7", "vin": VIN, "facts": facts });
+    let doubts = json!([{ "place": "备注", "remark": "疑似泡水", "damage": "flood" }]);
+    let source = json!({ "vehicle": { "doubts": doubts } });
+    let car = json!({ "key": "ad-7", "vin": VIN, "facts": facts, "source": source });
     let request = Request::post("/v1/readinessJobs")
         .header("authorization", &token)
         .header("content-type", "application/json")
@@ -54,6 +56,7 @@ async fn reading_a_jobs_listing_returns_it_as_submitted_and_is_audited() {
         (&listing["key"], &listing["vin"]),
         (&car["key"], &car["vin"])
     );
+    assert_eq!(listing["source"]["vehicle"]["doubts"], doubts);
 
     let auditor = env.token(&["gateway.audit"]);
     let entry = loop {

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_vocabulary::Tenant;
 use tongguan_vocabulary::evidence::{
-    AdmittedBy, CarFinding, DAMAGE_FOUND, FindingKind, FindingSource, summarise_findings,
+    AdmittedBy, CarFinding, FindingKind, FindingSource, summarise_findings,
 };
 
 use super::inspection::{Inspection, InspectionState};
@@ -189,8 +189,8 @@ impl Inspection {
             .filter_map(|result| FindingKind::of_unmet_item(&result.item))
     }
 
-    /// The code that people are shown in place of the verdict, if that would call a damaged car passed.
-    pub(crate) fn conclude(&self, car_findings: &[CarFinding]) -> Option<String> {
+    /// True if the verdict of the items would call a damaged car passed.
+    pub(crate) fn passes_damaged_car(&self, car_findings: &[CarFinding]) -> bool {
         let states_damage = self.findings_dismissed_because.is_empty()
             && self
                 .lasting_findings()
@@ -198,7 +198,7 @@ impl Inspection {
 
         let is_damaged = states_damage || car_findings.iter().any(CarFinding::is_confirmed_damage);
 
-        (self.verdict.is_pass() && is_damaged).then(|| DAMAGE_FOUND.to_owned())
+        self.verdict.is_pass() && is_damaged
     }
 
     /// True if the report gives the car a finding in every tenant.

@@ -3,7 +3,7 @@
 use tongguan_language::findings::describe_unmet_item;
 use tongguan_language::{Language, text};
 use tongguan_papers::{Record, Text, Values};
-use tongguan_vocabulary::evidence::{CarFinding, summarise_findings};
+use tongguan_vocabulary::evidence::{CarFinding, DAMAGE_FOUND, summarise_findings};
 
 use super::catalogue::{Catalogue, ItemKind, LocalisedText};
 use super::form::localised_item_label;
@@ -83,9 +83,11 @@ pub(crate) fn build_printable_record(
         }
     }
 
-    let result = inspection
-        .conclude(&findings)
-        .unwrap_or_else(|| inspection.verdict.as_str().to_uppercase());
+    let result = if inspection.passes_damaged_car(&findings) {
+        DAMAGE_FOUND.to_owned()
+    } else {
+        inspection.verdict.as_str().to_uppercase()
+    };
     values.set("report.verdict", result);
     let sentences: Vec<Text> = summarise_findings(findings)
         .iter()

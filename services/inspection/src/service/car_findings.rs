@@ -112,12 +112,12 @@ impl Findings {
         Ok(summarise_findings(findings))
     }
 
-    /// The conclusion of each listed inspection, with the findings about its car as the caller's tenant sees them.
-    pub(crate) async fn conclude_inspections(
+    /// For each listed inspection, the findings about its car as the caller's tenant sees them.
+    pub(crate) async fn list_findings_for_inspections(
         &self,
         caller: &Caller,
         inspections: &[Inspection],
-    ) -> Result<Vec<Option<String>>, Error> {
+    ) -> Result<Vec<Vec<CarFinding>>, Error> {
         if inspections.is_empty() {
             return Ok(Vec::new());
         }
@@ -132,13 +132,13 @@ impl Findings {
             .find_reports_with_remarks(&caller.tenant, &vins)
             .await?;
 
-        let conclude = |inspection: &Inspection| {
+        let findings_of = |inspection: &Inspection| {
             let of_car = reports
                 .get(&inspection.report.vehicle.vin)
                 .map_or(&[][..], Vec::as_slice);
-            inspection.conclude(&derive_car_findings(&caller.tenant, of_car))
+            derive_car_findings(&caller.tenant, of_car)
         };
-        Ok(inspections.iter().map(conclude).collect())
+        Ok(inspections.iter().map(findings_of).collect())
     }
 
     /// Dismisses the findings of an inspection in any tenant, or takes that back. Only an officer

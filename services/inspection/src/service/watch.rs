@@ -24,6 +24,11 @@ pub(crate) struct Events {
 }
 
 impl Events {
+    /// True if a loss of this service's data is not acknowledged.
+    pub(crate) async fn has_lost_data(&self) -> Result<bool, Error> {
+        Ok(self.store.has_lost_data().await?)
+    }
+
     /// Reads the next events that the reader may see after `cursor`, each with the cursor that resumes after it. Empty
     /// only if the reader has seen all.
     pub(crate) async fn read_events(

@@ -19,7 +19,7 @@ use crate::domain::verdict::{ItemVerdict, Verdict};
 convert_enum!(Category, common::VehicleCategory { M1 M2 M3 N1 N2 N3 O1 O2 O3 O4 });
 convert_enum!(Powertrain, common::Powertrain { Ice Hev Phev Erev Bev Fcev None });
 convert_enum!(Fuel, common::Fuel { Petrol Diesel Cng Lng Lpg Methanol Hydrogen });
-convert_enum!(Verdict, pb::Verdict { Passed PassedWithWarnings Referred Failed });
+convert_enum!(Verdict, pb::Verdict { Passed PassedWithWarnings Referred Failed } only_sent DamageFound);
 convert_enum!(ItemVerdict, pb::ItemVerdict { Pass Warn Refer Fail Recorded NotApplicable });
 convert_enum!(ItemKind, catalogue_item::Kind { Measured Checked Recorded });
 convert_enum!(ItemRequirement, catalogue_item::Presence { Mandatory Expected Optional });

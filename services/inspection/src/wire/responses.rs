@@ -2,6 +2,7 @@
 
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::wire;
+use tongguan_vocabulary::evidence::CarFinding;
 use uuid::Uuid;
 
 use super::attestation::{encode_admitted_by, encode_issuing_body};
@@ -90,9 +91,18 @@ impl From<Signature> for pb::ReportSignature {
     }
 }
 
+/// The verdict of an inspection, which is no pass if it or these findings show damage.
+pub(crate) fn encode_verdict(inspection: &Inspection, car_findings: &[CarFinding]) -> i32 {
+    if inspection.passes_damaged_car(car_findings) {
+        pb::Verdict::DamageFound.into()
+    } else {
+        inspection.verdict.into()
+    }
+}
+
 impl From<Inspection> for pb::Inspection {
     fn from(inspection: Inspection) -> Self {
-        let conclusion = inspection.conclude(&[]).unwrap_or_default();
+        let verdict = encode_verdict(&inspection, &[]);
         let items = inspection.assessment.items.into_iter();
         let differences =
             inspection
@@ -112,7 +122,7 @@ impl From<Inspection> for pb::Inspection {
             id: encode_optional_id(Some(inspection.id)),
             report: Some(encode_report(inspection.report, &inspection.stored)),
             state: inspection.state.into(),
-            verdict: inspection.verdict.into(),
+            verdict,
             items: items.map(Into::into).collect(),
             catalogue_version: inspection.assessment.catalogue,
             differences: differences.collect(),
@@ -132,7 +142,6 @@ impl From<Inspection> for pb::Inspection {
             confirmation_asked: inspection.confirmation_asked,
             confirms: encode_optional_id(inspection.confirms),
             issuing_body: inspection.issuing_body.map(encode_issuing_body),
-            conclusion,
             car_findings: Vec::new(),
             findings_dismissed_because: inspection.findings_dismissed_because,
         }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use tongguan_damage::{Certainty, RepairEventKind, RepairEventMention, find_repair_event_mentions};
 use tongguan_language::{Message, message};
 
 use super::keywords::mentions_regular_service;
@@ -9,9 +10,6 @@ use super::odometer::{OdometerAnalysis, Timeline, Verdict};
 use super::other_car::ODOMETER_UNLIKE_THE_REST;
 use super::provider::ReportedDamage;
 use super::record::{RecordUsage, RepairRecord, counted_records};
-use super::repair_text::{
-    Certainty, RepairEventKind, RepairEventMention, find_repair_event_mentions,
-};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FindingCode {

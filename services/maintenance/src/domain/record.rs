@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use aws_lc_rs::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
 use time::Date;
+use tongguan_damage::states_odometer_replacement;
 use tongguan_vocabulary::{Odometer, OdometerUnit};
 
 use super::fields::{FIELDS, find_field_by_alias};
 use super::odometer::{OdometerValue, Reading, ReadingSource};
-use super::repair_text::states_odometer_replacement;
 use super::text::{
     ParsedMileage, normalise_plate, normalise_text, parse_day, parse_decimal, parse_mileage,
     rounding_step_of_mileage_text,

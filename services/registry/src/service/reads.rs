@@ -258,6 +258,11 @@ impl Service {
         Ok(tokens.cut_page(events, size, |event| event.version.to_string()))
     }
 
+    /// True if a loss of this service's data is not acknowledged.
+    pub(crate) async fn has_lost_data(&self) -> Result<bool, Error> {
+        Ok(self.store.has_lost_data().await?)
+    }
+
     /// Reads the next events that the caller may see after `cursor`, each with the cursor that resumes after it.
     /// `skipped` remembers up to which sequence number there were only other parties' events, so that they are not read
     /// again.

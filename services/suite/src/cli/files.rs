@@ -155,6 +155,7 @@ pub(super) fn save_declaration(
         "destination": declaration.destination,
         "commodityCode": declaration.commodity_code,
         "quantity": declaration.quantity,
+        "acceptTest": declaration.accept_test,
         "cars": vins.collect::<Vec<_>>(),
     } });
 

@@ -231,7 +231,7 @@ async fn enter_bar(twin: &mut Twin<'_>) {
 
 async fn deregister_vehicle(twin: &mut Twin<'_>) {
     let path = twin.vehicle_path(":deregister");
-    let mut request = json!({ "date": today(), "reason": "OTHER", "document": "ZX-1" });
+    let mut request = json!({ "date": today(), "reason": "OTHER", "document": "ZX-000001" });
     twin.post(&path, request.clone()).await;
     twin.go_on().await;
 

@@ -126,8 +126,12 @@ impl CertifiedCar<'_> {
     }
 
     async fn clear(&self) {
+        self.clear_under(DECLARATION).await;
+    }
+
+    async fn clear_under(&self, declaration: &str) {
         let reservation = self
-            .call(":reserve", json!({ "movement": DECLARATION }))
+            .call(":reserve", json!({ "movement": declaration }))
             .await;
         let used = self
             .call(
@@ -195,14 +199,29 @@ async fn all_surfaces_weigh_what_was_recorded_after_the_use() {
         (Adversity::FloodInLaterReport, "CHECK_FIRST FINDINGS", 5),
     ] {
         let mut certified = CertifiedCar::new(&border).await;
-        certified.clear().await;
+        certified
+            .clear_under(&format!("94022026000000010{exit_code}"))
+            .await;
         certified.suffer(adversity).await;
 
         certified.assert_decision(IMPORT, expected, exit_code).await;
     }
 
     let seized = CertifiedCar::new(&border).await;
+    let used_number = json!({ "movement": "940220260000000104" });
+    let refusal = seized.call(":reserve", used_number).await;
+    assert!(
+        text(&refusal["message"]).contains("NUMBER_USED"),
+        "{refusal}"
+    );
     seized.clear().await;
+    let correction =
+        json!({ "declarationNumber": "940220260000000104", "reason": "it was mistyped" });
+    let refusal = seized.call(":correctDeclaration", correction).await;
+    assert!(
+        text(&refusal["message"]).contains("NUMBER_USED"),
+        "{refusal}"
+    );
     let seizure = json!({ "encumbrance": { "kind": "KIND_SEIZURE", "legalBasis": "CF-1", "since": today() } });
     platform
         .post(

@@ -15,7 +15,7 @@ const MAX_UNPACKED_BYTES: usize = 104 * 1024 * 1024;
 pub(super) fn is_blank(stream: &Stream) -> Option<bool> {
     let filters = stream.filters().unwrap_or_default();
     if filters == [b"DCTDecode"] {
-        return Some(is_blank_picture(&stream.content, MediaType::Jpeg));
+        return is_blank_picture(&stream.content, MediaType::Jpeg);
     }
 
     let width = read_number(stream, b"Width")?;

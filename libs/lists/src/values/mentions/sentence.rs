@@ -1,6 +1,6 @@
 //! Decides by the grammar of a sentence whether it affirms, denies or doubts each restriction that it names.
 
-use super::terms::{FILLERS, TERMS, TermMeaning};
+use super::terms::{FILLERS, HEDGES, TERMS, TermMeaning};
 use super::{MentionPolarity, Restriction, RestrictionMention, TextTopic, is_plain_clause};
 use crate::values::phrases::PhraseMatch;
 use crate::values::spelling::is_chinese;
@@ -197,6 +197,15 @@ impl<'a> Sentence<'a> {
                 if mention.polarity.is_not_denied() {
                     mention.polarity = MentionPolarity::Doubtful;
                 }
+            }
+        }
+
+        for mention in &mut mentions {
+            // In "Flooded? No", the answer follows the question mark.
+            let is_question =
+                mention.clause.ends_with('?') && self.text.trim_end().ends_with(&mention.clause);
+            if is_question || !HEDGES.find(&mention.clause).is_empty() {
+                mention.polarity = MentionPolarity::Doubtful;
             }
         }
 

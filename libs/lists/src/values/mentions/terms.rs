@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use super::Restriction;
+use super::damage::list_damage_terms;
 use crate::values::phrases::PhraseMatcher;
 
 /// The meaning of a known word or phrase in a text about a car.
@@ -23,6 +24,7 @@ pub(super) enum TermMeaning {
 }
 
 /// Each restriction with the words that always name it, and those that name it only under `TextTopic::History`.
+/// The Chinese words for grave damage come from `tongguan_damage`.
 const RESTRICTION_WORDS: [(Restriction, &str, &str); 18] = [
     (
         Restriction::Stolen,
@@ -51,13 +53,13 @@ const RESTRICTION_WORDS: [(Restriction, &str, &str); 18] = [
     ),
     (
         Restriction::Flooded,
-        "泡水|水泡|水淹|水浸|浸水|涉水车|泡过水|flood*|water damage*|submerged|утоплен*|затоплен*|топлен*|топляк*|затаплив*|тонул*|после потопа|после наводнен*",
-        "涉水|进水|water|потоп*|наводнен*",
+        "flood*|water damage*|submerged|утоплен*|затоплен*|топлен*|топляк*|затаплив*|тонул*|после потопа|после наводнен*",
+        "water|потоп*|наводнен*",
     ),
     (
         Restriction::Burnt,
-        "火烧|过火|自燃|烧毁|起火|fire damage*|fire-damage*|burnt|burned|caught fire|горел*|сгорел*|сгоревш*|горевш*|после пожара|возгоран*",
-        "火灾|fire|fires|burn|пожар|пожара|пожаре|пожары",
+        "fire damage*|fire-damage*|burnt|burned|caught fire|горел*|сгорел*|сгоревш*|горевш*|после пожара|возгоран*",
+        "fire|fires|burn|пожар|пожара|пожаре|пожары",
     ),
     (
         Restriction::Accident,
@@ -66,12 +68,12 @@ const RESTRICTION_WORDS: [(Restriction, &str, &str); 18] = [
     ),
     (
         Restriction::MajorAccident,
-        "重大事故|大事故|事故车|结构性损伤|结构损伤|major accident*|serious accident*|frame damage*|structural damage*|серьезное дтп|серьезного дтп|серьезных дтп",
+        "major accident*|serious accident*|frame damage*|structural damage*|серьезное дтп|серьезного дтп|серьезных дтп",
         "",
     ),
     (
         Restriction::TotalLoss,
-        "全损|total loss|totaled|totalled|written off|write-off|write off|writeoff|salvage*|rebuilt title|тотал|тотала|тотальн*|полная гибель",
+        "total loss|totaled|totalled|written off|write-off|write off|writeoff|salvage*|rebuilt title|тотал|тотала|тотальн*|полная гибель",
         "rebuilt",
     ),
     (
@@ -132,7 +134,7 @@ pub(super) static TERMS: LazyLock<PhraseMatcher<TermMeaning>> = LazyLock::new(||
         ),
         (
             TermMeaning::Release,
-            "已解除|已解押|已解封|已结清|已还清|free|released|paid off|not found|снят|снята|снято|сняты|погашен*|отсутств*|не был*|не участвовал*|не числит*|не находит*|не найден*|не обнаружен*|не попадал*",
+            "已排除|已解除|已解押|已解封|已结清|已还清|free|released|paid off|not found|снят|снята|снято|сняты|погашен*|отсутств*|не был*|не участвовал*|не числит*|не находит*|не найден*|не обнаружен*|не попадал*",
         ),
         (
             TermMeaning::Doubt,
@@ -147,7 +149,16 @@ pub(super) static TERMS: LazyLock<PhraseMatcher<TermMeaning>> = LazyLock::new(||
             "空调表|色调表|贷款中介|贷款中心|按揭中介|按揭中心|продажа в лизинге|был в лизинге|была в лизинге|盗抢险|自燃险|涉水险|涉水深度|可抵押|免抵押|无级|非常|非营运|非运营|不错|报废期|报废日期|报废年限|报废时间|no of|no. of|anti-theft|anti theft|theft alarm|theft deterrent|floodlight*|flood light*|burnt orange|accident avoidance|accident prevention|collision warning|collision avoidance|fire extinguisher|ограничение скорости",
         ),
     ];
-    PhraseMatcher::new(restrictions.chain(others))
+    PhraseMatcher::new(restrictions.chain(list_damage_terms()).chain(others))
+});
+
+/// Words with which a clause neither affirms nor denies anything, whatever its negations say.
+pub(super) static HEDGES: LazyLock<PhraseMatcher<()>> = LazyLock::new(|| {
+    PhraseMatcher::new([(
+        (),
+        "无法排除|不能排除|不排除|未排除|没排除|没有排除|未能排除|难以排除|好像|似乎|应该|估计|据说|大概|不保证|不能保证|不敢保证|未确认|不确定|并非无|并非没|不是没|不是无|\
+         not ruled out|not be ruled out|cannot rule out|can't rule out|probably|не исключ*|вроде",
+    )])
 });
 
 /// Words between a negation and a restriction, or between two restrictions, that do not end the negation.
@@ -162,7 +173,7 @@ pub(super) static FILLERS: LazyLock<PhraseMatcher<()>> = LazyLock::new(|| {
 pub(super) static PLAIN_WORDS: LazyLock<PhraseMatcher<()>> = LazyLock::new(|| {
     PhraseMatcher::new([(
         (),
-        "本车|发动机|该车|此车|这台车|车辆|车|均|全部|全是|已经|已|曾经|曾|被|有|过|中|是|为|在|还|仍|目前|现|出|发生|次|和|及|记录|状态|车况|备注|注|法院|银行|司法|轻微|严重|小|\
+        "本车|发动机|该车|此车|这台车|车辆|车|均|全部|全是|已经|已|曾经|曾|被|有|过|中|是|为|在|还|仍|目前|现|出|发生|次|和|及|记录|状态|车况|备注|注|法院|银行|司法|轻微|严重|小|年|月|日|去年|前年|年初|年底|暴雨|台风|到|至|座椅|地毯|修好|\
          the|this|it|all|a|an|car|vehicle|engine|is|are|was|were|has|had|have|been|still|currently|previously|and|in|on|with|under|\
          reported|record|history|title|status|condition|note|remark|remarks|active|minor|severe|heavy|damage|damaged|yes|bank|off|odometer|mileage|\
          автомобиль|авто|машина|двигатель|он|она|был*|есть|да|и|в|под|на|после|еще|находится|числится|участвовал*|имеет*|наложен|статус|состояние|пробег|у|банка|\

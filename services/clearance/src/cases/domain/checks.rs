@@ -15,7 +15,9 @@ use tongguan_vocabulary::evidence::FindingKind;
 use tongguan_vocabulary::stored_text::{join_named_value, split_named_value};
 
 pub use self::inspected::{find_age_limit_of_report, list_inspected_damage};
-pub(crate) use self::table::{FINDING_ON_PAPER, INSPECTED_DAMAGE, REPORT_TOO_OLD};
+pub(crate) use self::table::{
+    FILE_NOT_SEEN, FILE_NOT_STORED, FINDING_ON_PAPER, INSPECTED_DAMAGE, REPORT_TOO_OLD,
+};
 use super::case::{Case, Trip};
 use super::evidence::{FactMap, GatheredEvidence, RuleReason};
 use super::reason::{BilingualSentence, Reason, ReasonSeverity};
@@ -30,13 +32,16 @@ pub const RULE_ID_PREFIX: &str = "CHECK-";
 ///
 /// Increase it by one when you add checks. Each check names its first version, so that old decisions are replayed with their own
 /// checks.
-pub const VERSION: u32 = 9;
+pub const VERSION: u32 = 10;
 
 /// The first version that sees what corrections took back, and that looks at the files of all needed documents.
 const SEES_CORRECTIONS_SINCE: u32 = 5;
 
 /// The first version that leaves settled readings out, and measures a rise from the registry.
 const SEES_SETTLED_READINGS_SINCE: u32 = 8;
+
+/// The first version that compares declared damage with the inspection report.
+const SEES_DECLARED_DAMAGE_SINCE: u32 = 10;
 
 /// Code of the document that shows an exporter's filing.
 pub const FILING_APPROVAL: &str = "filing-approval";
@@ -75,6 +80,12 @@ pub enum Remedy {
     ReadableFile,
     /// The exporter attaches the scan of a valid paper.
     ValidPaper,
+    /// The exporter uploads the files, or an authority's officer says that the papers were seen.
+    StoredFile,
+    /// The uploader confirms that the file shows the paper.
+    ConfirmedFile,
+    /// The exporter answers the question about its list.
+    Answer,
     /// Only a person's decision.
     Decision,
 }
@@ -150,6 +161,9 @@ impl Contradiction {
         self.remedy != Remedy::Wait
             && ![
                 table::BLANK_FILE,
+                FILE_NOT_STORED,
+                FILE_NOT_SEEN,
+                table::LIST_UNCLEAR,
                 table::OBSOLETE_SCAN,
                 FINDING_ON_PAPER,
                 table::FINDING_TAKEN_BACK,
@@ -192,6 +206,11 @@ pub fn is_impossible_trip(rule_id: &str) -> bool {
             && check.severity == ContradictionSeverity::Impossible
             && rule_id.strip_prefix(RULE_ID_PREFIX) == Some(check.id)
     })
+}
+
+/// True if this is the id of the reason that a needed document has no stored file.
+pub fn is_about_missing_file(rule_id: &str) -> bool {
+    rule_id.strip_prefix(RULE_ID_PREFIX) == Some(FILE_NOT_STORED)
 }
 
 /// True if this is the id of a reason that the repair records show damage.
@@ -496,6 +515,21 @@ impl Remedy {
                 "exporter",
                 "have the valid paper signed, and attach its scan",
                 "请签署现行有效的单证并上传其扫描件",
+            ),
+            Self::StoredFile => (
+                "exporter",
+                "upload each file, or show the papers to the authority",
+                "请上传各份文件，或向主管部门出示单证",
+            ),
+            Self::ConfirmedFile => (
+                "exporter",
+                "confirm that the file shows the paper, or attach it as JPEG or PNG",
+                "请确认文件内容确为该单证，或改传JPEG、PNG文件",
+            ),
+            Self::Answer => (
+                "exporter",
+                "say in the car's declared history whether it applies",
+                "请在车辆的“清单注明的问题”中确认是否属实",
             ),
             Self::Document(code) => {
                 let en = format!("attach a written explanation with evidence ({code})");

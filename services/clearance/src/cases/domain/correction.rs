@@ -233,9 +233,9 @@ impl Case {
     /// own print do not count.
     pub fn has_file_other_than(&self, known_files: &BTreeSet<String>) -> bool {
         let shows_nothing = |index| {
-            self.provenance.as_ref().is_some_and(|provenance| {
-                provenance.blank_files.contains(&index) || provenance.own_prints.contains(&index)
-            })
+            self.provenance
+                .as_ref()
+                .is_some_and(|provenance| provenance.shows_nothing(index))
         };
 
         self.documents.iter().enumerate().any(|(index, document)| {

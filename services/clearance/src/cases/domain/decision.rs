@@ -242,9 +242,11 @@ impl Reason {
             && (is_violated_requirement || self.is_missing_evidence())
     }
 
-    /// True for an unmet legal requirement of the licence. A registered car and a usable inspection are among them.
+    /// True for an unmet legal requirement of the licence. A registered car and a usable inspection are among them, and so is a
+    /// paper of which nothing but a hash was sent.
     pub(super) fn needs_authority(&self) -> bool {
         (self.is_chinese_law() || self.is_missing_evidence()) && self.needs_two_officers()
+            || checks::is_about_missing_file(self.rule_id())
     }
 
     fn is_missing_evidence(&self) -> bool {

@@ -7,6 +7,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use time::Date;
+use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::prohibition_name_by_number;
 
 /// The beginning of the sentence of [`Ground::MissedLastDay`].
 const MISSED_LAST_DAY: &str = "the destination admits this car only if it was shipped by ";
@@ -78,6 +80,18 @@ pub enum Ground {
 }
 
 impl Ground {
+    /// The question that remains when the mark of a theft is removed.
+    pub fn removed_theft() -> Self {
+        let fact = Fact::Stolen.name().to_owned();
+        Self::FavourableChange { fact }
+    }
+
+    /// True if the registry shows that the vehicle was obtained by a crime.
+    pub fn is_theft(&self) -> bool {
+        matches!(self, Self::ProhibitedSituation { number, .. }
+            if prohibition_name_by_number(*number) == Some("obtained_by_crime"))
+    }
+
     /// True if the vehicle or its inspection is not that of the decision.
     pub fn is_change_of_evidence(&self) -> bool {
         matches!(

@@ -14,6 +14,7 @@ use time::Date;
 use tongguan_facts::Fact;
 use tongguan_vocabulary::{PartialDate, Tenant};
 
+use super::blocker::BlockerKind;
 use super::case::{Case, VehicleSummary, is_about_sale};
 use super::correction::{ChangedValues, Correction, CorrectionStatus};
 use super::current_judgement::{CurrentJudgement, PlannedTrip};
@@ -90,6 +91,8 @@ pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
         ship_by: decision.and_then(|decision| decision.ship_by),
         news: None,
     };
+    let removed_theft = find_removed_theft(case, &judgement.objections);
+    judgement.objections.extend(removed_theft);
     let Some(rules) = input.rules else {
         return judgement;
     };
@@ -254,6 +257,24 @@ fn find_unconfirmed_corrections(case: &Case, changed: &ChangedValues) -> Vec<Obj
             Objection::new(Weight::Authority, Ground::FavourableChange { fact })
         })
         .collect()
+}
+
+/// Objects if a certificate was suspended for a theft whose mark is gone. A mark that only an
+/// authority can remove is a blocker, and its removal needs no confirmation.
+fn find_removed_theft(case: &Case, objections: &[Objection]) -> Option<Objection> {
+    let question = Ground::removed_theft();
+    let was_marked = case
+        .late_blockers
+        .iter()
+        .all(|blocker| blocker.kind != BlockerKind::Stolen)
+        && case.grounds.iter().any(Ground::is_theft);
+    let is_marked = objections
+        .iter()
+        .any(|objection| objection.to_ground().is_theft());
+
+    let awaits_export = case.is_certified() && !case.is_certificate_used;
+    (awaits_export && !is_marked && (was_marked || case.grounds.contains(&question)))
+        .then(|| Objection::new(Weight::Authority, question))
 }
 
 /// Objects if the car that would be certified is not the one in its licence batch. An issued certificate keeps the licence's

@@ -33,6 +33,8 @@ pub struct OwnRecords {
     pub changed_buyer_facts: DeclaredFacts,
     /// The scans that hold the car for an officer.
     pub obsolete_scans: Vec<ObsoleteScan>,
+    /// True if documents count only with their files.
+    pub needs_files: bool,
     /// The stop orders of the car, and the settlements that were taken back.
     pub blockers: Vec<ExportBlocker>,
     /// A ban that officers had no right to lift.
@@ -52,6 +54,7 @@ impl OwnRecords {
             planned_trip,
             changed_buyer_facts,
             obsolete_scans,
+            needs_files,
             blockers,
             overridden_ban,
             // This is a result, not an input.
@@ -71,6 +74,7 @@ impl OwnRecords {
             && planned_trip.is_none()
             && changed_buyer_facts.is_empty()
             && *obsolete_scans == case.obsolete_scans
+            && (!needs_files || case.needs_files())
             && blockers
                 .iter()
                 .all(|blocker| case.has_waived_blocker(blocker))
@@ -90,6 +94,9 @@ impl OwnRecords {
         case.compliance.clone_from(&self.compliance);
         case.admitted_bars.clone_from(&self.admitted_bars);
         case.obsolete_scans.clone_from(&self.obsolete_scans);
+        if self.needs_files != case.needs_files() {
+            case.provenance.get_or_insert_default().needs_files = self.needs_files;
+        }
         case.declared.extend(self.changed_buyer_facts.clone());
     }
 }

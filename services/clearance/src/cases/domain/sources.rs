@@ -70,9 +70,38 @@ pub struct Provenance {
     /// Indexes of the documents whose file is a paper as this program printed it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub own_prints: Vec<usize>,
+    /// Indexes of the documents whose file could not be looked into, and was not confirmed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unseen_files: Vec<usize>,
     /// True if an authority recorded the exporter's compliance status.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub standing_by_authority: bool,
+    /// True if an authority works for the tenant, and the certificate would be no test.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_files: bool,
+}
+
+impl Case {
+    /// True if the case is judged by the rule that documents count only with their files.
+    pub fn needs_files(&self) -> bool {
+        self.provenance
+            .as_ref()
+            .is_some_and(|provenance| provenance.needs_files)
+    }
+}
+
+impl Provenance {
+    /// True if the document with this index has a stored file that cannot count.
+    pub fn shows_nothing(&self, index: usize) -> bool {
+        [&self.blank_files, &self.own_prints, &self.unseen_files]
+            .iter()
+            .any(|indexes| indexes.contains(&index))
+    }
+
+    /// True if the document with this index has a stored file.
+    pub fn has_file(&self, index: usize) -> bool {
+        self.uploaded_documents.contains(&index) || self.shows_nothing(index)
+    }
 }
 
 /// The facts of a decision that are more than declared. Declared facts are not listed, which keeps the record small.

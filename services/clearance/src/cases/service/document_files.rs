@@ -256,6 +256,31 @@ impl DocumentFiles {
         Ok(stored)
     }
 
+    /// Records the word of somebody who prepares the case that a file shows its paper.
+    #[instrument(skip_all)]
+    pub(crate) async fn confirm_file(
+        &self,
+        caller: &Caller,
+        case_id: Uuid,
+        document_id: Uuid,
+    ) -> Result<DocumentFile, Error> {
+        let case = self.cases.get_case(caller, case_id).await?;
+        let document = case
+            .documents
+            .iter()
+            .find(|document| document.id == document_id)
+            .ok_or(Error::DocumentNotFound { id: document_id })?;
+        let id = FileId {
+            tenant: caller.tenant.clone(),
+            exporter: self.exporter_of_upload(caller, Some(&case))?,
+            sha256: document.sha256.clone(),
+        };
+
+        let file = self.store.confirm_file(&id).await?;
+        file.filter(|file| file.erased_at.is_none())
+            .ok_or(Error::FileNotFound { sha256: id.sha256 })
+    }
+
     /// Returns the file of a document to somebody who decides about its case. The read is recorded before a byte leaves.
     #[instrument(skip_all)]
     pub(crate) async fn open_file(

@@ -60,6 +60,15 @@ pub(crate) struct DocumentFile {
 }
 
 impl DocumentFile {
+    /// True if we could not look into the file.
+    pub(crate) fn is_unseen(&self) -> bool {
+        self.is_confirmed() || self.content == content_to_column(FileContent::Unseen)
+    }
+
+    pub(crate) fn is_confirmed(&self) -> bool {
+        self.content == CONFIRMED
+    }
+
     pub(crate) fn id(&self, tenant: &Tenant) -> FileId {
         FileId {
             tenant: tenant.clone(),
@@ -69,12 +78,16 @@ impl DocumentFile {
     }
 }
 
+/// The value of the column `content` for an unseen file that its uploader has confirmed.
+const CONFIRMED: &str = "confirmed";
+
 /// The value of the column `content`.
 pub(crate) const fn content_to_column(content: FileContent) -> &'static str {
     match content {
         FileContent::Blank => "blank",
         FileContent::OwnPrint => "own_print",
         FileContent::Unread => "",
+        FileContent::Unseen => "unseen",
     }
 }
 
@@ -157,6 +170,23 @@ impl DocumentFileStore {
             stored.ok_or_else(|| {
                 storage::Error::corrupt("document_files", "a stored file is missing")
             })
+        })
+    }
+
+    /// Records that an unseen file shows its paper. Returns the file; `None` if it was never stored.
+    pub(crate) async fn confirm_file(&self, id: &FileId) -> Result<Option<DocumentFile>> {
+        const CONFIRM: &str = "
+            update document_files
+            set content = 'confirmed'
+            where tenant_id = $1 and sha256 = $2 and exporter = $3 and content = 'unseen'";
+
+        storage::transaction!(self.db, storage::Error, |tx| {
+            execute!(&mut *tx, |connection| sqlx::query(CONFIRM)
+                .bind(id.tenant.as_str())
+                .bind(&id.sha256)
+                .bind(&id.exporter)
+                .execute(&mut **connection))?;
+            find_file(tx, id).await
         })
     }
 
@@ -364,6 +394,7 @@ impl DocumentFileStore {
             let exporter = case.exporter.code.as_str();
             let mut provenance = Provenance {
                 standing_by_authority: recorded_by_authority.contains(exporter),
+                needs_files: case.needs_files(),
                 ..Provenance::default()
             };
             for (index, document) in case.documents.iter().enumerate() {
@@ -409,6 +440,8 @@ fn add_file_to_provenance(provenance: &mut Provenance, index: usize, file: &Docu
         provenance.blank_files.push(index);
     } else if file.content == content_to_column(FileContent::OwnPrint) {
         provenance.own_prints.push(index);
+    } else if file.is_unseen() && !file.is_confirmed() {
+        provenance.unseen_files.push(index);
     } else {
         provenance.uploaded_documents.push(index);
         let microseconds = file.stored_at.0.unix_timestamp_nanos() / 1_000;
@@ -463,7 +496,7 @@ pub(crate) async fn read_stored_hashes(
           and exporter = $2
           and sha256 = $3
           and erased_at is null
-          and content = ''";
+          and content in ('', 'confirmed')";
 
     let mut hashes = BTreeSet::new();
     for document in case.current_documents() {

@@ -31,6 +31,13 @@ pub(crate) trait SaleRecords: Send + Sync {
         cases: &'a [&'a Case],
     ) -> BoxFuture<'a, Result<Vec<CurrentTerms>>>;
 
+    /// For each of these cases, the scans of papers that are void or replaced today.
+    fn list_obsolete_scans<'a>(
+        &'a self,
+        tenant: &'a Tenant,
+        cases: &'a [&'a Case],
+    ) -> BoxFuture<'a, Result<Vec<Vec<ObsoleteScan>>>>;
+
     /// Selects the files that are the latest scans of printed papers, by their hashes.
     fn select_scans<'a>(
         &'a self,

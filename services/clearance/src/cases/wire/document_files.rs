@@ -81,6 +81,8 @@ pub(crate) fn decode_hash(violations: &mut Violations, field: &str, text: &str) 
 impl From<DocumentFile> for pb::DocumentFile {
     fn from(file: DocumentFile) -> Self {
         Self {
+            unseen: file.is_unseen(),
+            confirmed: file.is_confirmed(),
             sha256: file.sha256,
             exporter_code: file.exporter,
             media_type: file.media_type,

@@ -1,6 +1,6 @@
 //! The number of an export declaration (报关单号), which has 18 digits.
 //!
-//! Calls accept any text as the number, because an office may reserve under a reference of its own.
+//! Releases up to 0.7.0 stored any text as the number.
 
 use tongguan_vocabulary::{is_declaration_number, remove_digit_grouping};
 

@@ -11,6 +11,7 @@ use uuid::Uuid;
 use super::abroad::{caller_country, ensure_not_stolen};
 use super::requests::{ArrivalRequest, CertificateActionRequest};
 use super::reservations::office_name;
+use super::stops::refuse_move;
 use super::verified::{ExportRecord, PresentedCertificate, Verification, Verifications, Viewer};
 use crate::cases::domain::Case;
 use crate::cases::domain::RecordId;
@@ -33,11 +34,13 @@ impl Verifications {
             request_id,
             presented,
             seen,
+            accepts_test,
         } = request;
 
         self.issuer.ensure_signing_not_blocked()?;
 
-        let verified = self.verify_abroad(caller, &presented, &seen).await;
+        let mut verified = self.verify_abroad(caller, &presented, &seen).await;
+        self.add_background(&mut verified);
         self.issuer.knowledge.ensure_not_held().await?;
         let reason = verified.report.reason;
         let id = verified.id.unwrap_or_default();
@@ -55,6 +58,11 @@ impl Verifications {
         self.ensure_presented_at_destination(caller, &verified)
             .await?;
         ensure_not_stolen(&verified)?;
+        if let Some(background) = &verified.background
+            && !(accepts_test || verified.accepts_test)
+        {
+            refuse_move(&background.list_test_refusals())?;
+        }
 
         let is_attested = owner.tenant != caller.tenant;
         let caller = &owner;

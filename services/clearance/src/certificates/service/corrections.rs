@@ -2,6 +2,7 @@
 
 use time::OffsetDateTime;
 use tongguan_access::Caller;
+use tongguan_border::Reason;
 
 use super::Certificates;
 use super::requests::{CertificateActionRequest, CorrectDeclarationRequest};
@@ -35,6 +36,16 @@ impl Certificates {
         );
 
         let is_authority = caller.is_authority_officer(&self.config.authorities);
+
+        let tenant = &caller.tenant;
+        if let Some(issued) = self.store.find_certificate(tenant, id).await?
+            && let Some(case) = self.case_store.find_case(tenant, issued.case).await?
+        {
+            // The other cars of the licence get the new number too.
+            let is_of_other_licence = |reason: &Reason| *reason == Reason::NumberUsed;
+            self.ensure_no_conflict(tenant, &case, &correct_number, is_of_other_licence)
+                .await?;
+        }
 
         self.store
             .correct_declaration(

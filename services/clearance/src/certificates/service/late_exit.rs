@@ -3,6 +3,7 @@
 
 use time::{Date, Duration, OffsetDateTime};
 use tongguan_access::Caller;
+use tongguan_border::{Reason, Severity};
 use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
@@ -43,6 +44,10 @@ impl Certificates {
         if !is_authority {
             self.ensure_own_word_suffices(caller, case, &exit).await?;
         }
+
+        let is_stop = |reason: &Reason| reason.severity() > Severity::Doubt;
+        self.ensure_no_conflict(&caller.tenant, case, &exit.declaration, is_stop)
+            .await?;
 
         let copy = self.get_certificate(caller, certificate_id).await?;
         let context = self.callers.change_context(caller);

@@ -81,6 +81,7 @@ pub(crate) struct ArrivalRequest {
     pub(crate) request_id: String,
     pub(crate) presented: PresentedCertificate,
     pub(crate) seen: SeenOnCar,
+    pub(crate) accepts_test: bool,
 }
 
 pub(crate) struct ImportReportRequest {

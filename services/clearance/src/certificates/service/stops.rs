@@ -5,10 +5,12 @@ use tongguan_border::{Reason, Severity};
 use tongguan_certificate::Certificate;
 use tongguan_language::Language;
 use tongguan_rpc::Violation;
+use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Certificates;
 use super::sources::accepts_test;
+use crate::cases::domain::Case;
 use crate::error::Error;
 
 impl Certificates {
@@ -42,10 +44,27 @@ impl Certificates {
         stops.retain(|reason| reason.severity() > Severity::Doubt);
         Ok(stops)
     }
+
+    /// Fails if a conflict that `counts` stands against clearing the car under this number.
+    pub(super) async fn ensure_no_conflict(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        number: &str,
+        counts: fn(&Reason) -> bool,
+    ) -> Result<(), Error> {
+        let mut conflicts = self.list_conflicts(tenant, case, number).await?;
+        conflicts.retain(counts);
+        refuse_move_at("declaration_number", &conflicts)
+    }
 }
 
 /// Fails as a whole declaration does, if there is a stop.
 pub(super) fn refuse_move(stops: &[Reason]) -> Result<(), Error> {
+    refuse_move_at("movement", stops)
+}
+
+fn refuse_move_at(number_field: &str, stops: &[Reason]) -> Result<(), Error> {
     if stops.is_empty() {
         return Ok(());
     }
@@ -53,7 +72,7 @@ pub(super) fn refuse_move(stops: &[Reason]) -> Result<(), Error> {
     let describe = |reason: &Reason| {
         let field = match reason {
             Reason::TestRefused | Reason::IssuerSimulated => "accept_test",
-            _ => "movement",
+            _ => number_field,
         };
         Violation {
             field: field.to_owned(),

@@ -19,10 +19,9 @@ use crate::certificates::service::requests::{
 };
 use crate::certificates::service::verified::PresentedCertificate;
 use crate::certificates::store::IssuedCertificate;
+use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_declaration_number};
 use crate::wire::{decode_reason, decode_request_id, text_or_empty};
 
-pub(super) const MAX_LICENCE_NUMBER_CHARS: usize = 64;
-const MAX_DECLARATION_NUMBER_CHARS: usize = 64;
 const MAX_REASON_CHARS: usize = 1_000;
 
 pub(crate) fn decode_certificate_filter(
@@ -35,12 +34,12 @@ pub(crate) fn decode_certificate_filter(
         licence: violations.optional_text(
             "licence_number",
             &message.licence_number,
-            MAX_LICENCE_NUMBER_CHARS,
+            MAX_NUMBER_CHARS,
         ),
         declaration: violations.optional_text(
             "declaration_number",
             &message.declaration_number,
-            MAX_DECLARATION_NUMBER_CHARS,
+            MAX_NUMBER_CHARS,
         ),
         ..CaseFilter::default()
     };
@@ -82,10 +81,10 @@ pub(crate) fn decode_declaration_correction(
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let id = decode_traced_certificate_id(&mut violations, &message.certificate_id);
-    let correct_number = violations.text(
+    let correct_number = decode_declaration_number(
+        &mut violations,
         "declaration_number",
         &message.declaration_number,
-        MAX_DECLARATION_NUMBER_CHARS,
     );
     let reason = decode_reason(&mut violations, &message.reason, 10);
     violations.finish()?;

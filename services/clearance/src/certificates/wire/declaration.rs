@@ -5,15 +5,14 @@ use tongguan_border::declaration::{LineDecision, Stage, Step};
 use tongguan_border::wire::{encode_comparisons, encode_decision};
 use tongguan_cars::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::{FieldFault, half_width, is_declaration_number, remove_digit_grouping};
+use tongguan_vocabulary::{FieldFault, half_width};
 
-use super::border::MAX_LICENCE_NUMBER_CHARS;
 use super::exits::MAX_PORT_CHARS;
 use super::verified::{decode_observed_values, normalise_scanned_code};
 use super::warnings::{encode_caveat, warn_of_other_exit};
 use super::{
-    MAX_CUSTOMS_OFFICE_CHARS, MAX_MOVEMENT_CHARS, MAX_REASON_CHARS,
-    MAX_UNIQUE_CONSIGNMENT_REFERENCE_CHARS, decode_hold, decode_override_reason, encode_state,
+    MAX_CUSTOMS_OFFICE_CHARS, MAX_REASON_CHARS, MAX_UNIQUE_CONSIGNMENT_REFERENCE_CHARS,
+    decode_hold, decode_override_reason, encode_state,
 };
 use crate::cases::wire::requests::is_commodity_code;
 use crate::certificates::domain::certificate::CertificateState;
@@ -23,6 +22,7 @@ use crate::certificates::service::declaration::{
 };
 use crate::licences::domain::{Batch, MAX_VEHICLES, OfficialNumbers};
 use crate::licences::wire::encode_number_warnings;
+use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_declaration_number};
 use crate::wire::{decode_request_id, text_or_empty};
 
 /// Several times the length of a real one.
@@ -123,17 +123,13 @@ fn decode_declaration(
     step: Step,
 ) -> ExportDeclaration {
     let mut declaration = ExportDeclaration {
-        number: normalise_number(violations.text(
+        number: decode_declaration_number(
+            violations,
             "declaration_number",
             &message.declaration_number,
-            MAX_MOVEMENT_CHARS,
-        )),
+        ),
         licence_number: violations
-            .text(
-                "licence_number",
-                &message.licence_number,
-                MAX_LICENCE_NUMBER_CHARS,
-            )
+            .text("licence_number", &message.licence_number, MAX_NUMBER_CHARS)
             .chars()
             .map(half_width)
             .collect(),
@@ -178,17 +174,6 @@ fn decode_declaration(
         declaration.cars.extend(car);
     }
     declaration
-}
-
-/// Writes 18 digits plainly, however they were typed. Otherwise one declaration would have several
-/// numbers. An office's own reference stays as it is.
-fn normalise_number(typed: String) -> String {
-    let plain = remove_digit_grouping(&typed);
-    if is_declaration_number(&plain) {
-        plain
-    } else {
-        typed
-    }
 }
 
 fn decode_car(violations: &mut Violations, message: pb::DeclaredCar) -> Option<DeclaredCar> {

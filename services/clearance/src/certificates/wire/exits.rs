@@ -8,22 +8,19 @@ use crate::cases::domain::exit::VehicleExit;
 use crate::certificates::service::requests::{
     DeregistrationRequest, ExitCorrection, ExitRequest, TakeBackExitRequest,
 };
+use crate::wire::numbers::{decode_declaration_number, decode_deregistration_number};
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 
-const MAX_DECLARATION_NUMBER_CHARS: usize = 64;
-
 pub(super) const MAX_PORT_CHARS: usize = 100;
-
-const MAX_DOCUMENT_CHARS: usize = 100;
 
 pub(crate) fn decode_exit(message: pb::RecordExitRequest) -> Result<ExitRequest, Invalid> {
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let id = decode_uuid(&mut violations, "case_id", &message.case_id);
-    let declaration = violations.text(
+    let declaration = decode_declaration_number(
+        &mut violations,
         "declaration_number",
         &message.declaration_number,
-        MAX_DECLARATION_NUMBER_CHARS,
     );
     let port = violations.optional_text("port", &message.port, MAX_PORT_CHARS);
     let direction = violations.optional_enumeration("direction", message.direction);
@@ -78,7 +75,7 @@ pub(crate) fn decode_deregistration(
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let id = decode_uuid(&mut violations, "case_id", &message.case_id);
-    let document = violations.text("document", &message.document, MAX_DOCUMENT_CHARS);
+    let document = decode_deregistration_number(&mut violations, &message.document);
     let date = violations.day("date", message.date);
     Ok(DeregistrationRequest {
         request_id,

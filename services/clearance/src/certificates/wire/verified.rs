@@ -62,6 +62,7 @@ pub(crate) fn decode_arrival(message: pb::RecordArrivalRequest) -> Result<Arriva
         });
     let seen = decode_observed_values(&mut violations, message.seen);
     Ok(ArrivalRequest {
+        accepts_test: message.accept_test,
         request_id,
         presented: violations.finish_with(presented)?,
         seen,

@@ -101,7 +101,7 @@ pub enum BatchWarning {
     OddDeregistrationNumber(String),
 }
 
-/// The official numbers of an export. One that is not known is empty. Released calls store any text, and only warn.
+/// The official numbers of an export. One that is not known is empty. Releases up to 0.7.0 stored any text.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct OfficialNumbers<'a> {
     /// Of the licence, unless that is simulated.

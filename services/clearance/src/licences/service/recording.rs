@@ -5,6 +5,7 @@ use tongguan_access::Caller;
 use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
+use super::lapsed_papers::describe_recording;
 use super::requests::RecordLicenceRequest;
 use super::{Licences, ensure_state, find_unready_cases};
 use crate::cases::domain::authorities::Authorities;
@@ -28,6 +29,7 @@ impl Licences {
             record,
             submits_open_batch,
             read_submission,
+            override_reason,
         } = request;
 
         // Only the exporter submits a batch, never an authority's officer who acts in its tenant.
@@ -58,6 +60,9 @@ impl Licences {
         };
         let new_problems = self
             .find_problems_since_application(&context.tenant, &awaiting)
+            .await?;
+        let lapsed_papers = self
+            .list_lapsed_papers(&context.tenant, &awaiting, today)
             .await?;
         // A simulated licence has no official number.
         let objection = if record.simulated {
@@ -112,13 +117,15 @@ impl Licences {
                 return Err(Error::LicenceRule { problems });
             }
 
+            let history = describe_recording(&record.number, &lapsed_papers, &override_reason)?;
+
             for case in cases.iter_mut().filter(|case| case.batch == Some(id)) {
                 licence.grant_to(case, context.office.clone())?;
             }
 
             batch.state = BatchState::Licensed;
             batch.licence = Some(licence);
-            Ok(Some(AuditEvent::with_reason("LICENSED", &record.number)))
+            Ok(Some(AuditEvent::with_reason("LICENSED", &history)))
         };
         let with_submission: [BatchChange<'_>; 2] = [&submit, &license];
         let steps = if submission.is_some() {

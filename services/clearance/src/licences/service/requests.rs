@@ -55,6 +55,8 @@ pub(crate) struct RecordLicenceRequest {
     pub(crate) submits_open_batch: bool,
     /// The time of the submission that the officer read.
     pub(crate) read_submission: Option<time::OffsetDateTime>,
+    /// Why the licence is recorded despite an ended report or a void paper; may be empty.
+    pub(crate) override_reason: String,
 }
 
 /// The cancellation or the return of a batch.

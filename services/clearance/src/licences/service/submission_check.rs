@@ -130,7 +130,7 @@ impl Licences {
         let mut objected = Vec::new();
         for (case, judgement) in self
             .judge
-            .judge_changed_cars(tenant, &cases, Application::On(day))
+            .judge_ready_cars(tenant, &cases, Application::On(day))
             .await?
         {
             if let Err(change) = judgement?.approve(&case) {
@@ -147,9 +147,7 @@ impl Licences {
         Ok(problems)
     }
 
-    /// Returns one problem for each READY case whose export was banned since its application, for example by a theft.
-    ///
-    /// An outage or a mere question is no problem here, because the final check before the certificate judges every car again.
+    /// Returns one problem for each READY case against which something has stood since its application.
     pub(crate) async fn find_problems_since_application(
         &self,
         tenant: &Tenant,
@@ -159,24 +157,24 @@ impl Licences {
         let mut objected = Vec::new();
         for (case, judgement) in self
             .judge
-            .judge_changed_cars(tenant, cases, Application::Granted)
+            .judge_ready_cars(tenant, cases, Application::Granted)
             .await?
         {
-            let Some(change) = judgement
-                .ok()
-                .and_then(|judgement| judgement.approve(&case).err())
-            else {
+            let Err(change) = judgement?.approve(&case) else {
                 continue;
             };
 
+            let (state, remedy) = if change.bans_export {
+                ("may no longer leave", "cancel the batch and form another")
+            } else {
+                (
+                    "needs a new decision",
+                    "submit it again, or record a licence for the other cars once it has left the batch",
+                )
+            };
+            let description = format!("case {} {state}: {}; {remedy}", case.id, change.reason);
+            problems.push(FieldFault::car_not_ready(case.vin.ending(), description));
             objected.push(case.vin);
-            if change.bans_export {
-                let description = format!(
-                    "case {} may no longer leave: {}; cancel the batch and form another",
-                    case.id, change.reason
-                );
-                problems.push(FieldFault::car_not_ready(case.vin.ending(), description));
-            }
         }
         self.judge.request_reevaluation(tenant, objected).await;
         Ok(problems)

@@ -261,7 +261,10 @@ impl Papers {
             })?;
 
         // For other papers, which released programs send, the checks of the case say this.
-        if print.contract.is_some() && file.content != content_to_column(FileContent::Unread) {
+        let is_unsigned = [FileContent::Blank, FileContent::OwnPrint]
+            .map(content_to_column)
+            .contains(&file.content.as_str());
+        if print.contract.is_some() && is_unsigned {
             return Err(Error::invalid_field(
                 "sha256",
                 FieldFault::unsigned_print("is blank, or is our own print without signatures"),

@@ -114,6 +114,24 @@ impl SaleRecords for StoredSales {
         self.read_terms(tenant, cases).boxed()
     }
 
+    fn list_obsolete_scans<'a>(
+        &'a self,
+        tenant: &'a Tenant,
+        cases: &'a [&'a Case],
+    ) -> BoxFuture<'a, Result<Vec<Vec<ObsoleteScan>>>> {
+        async move {
+            let attached = self
+                .papers
+                .read_attached_prints(tenant, cases, &REVISABLE_KINDS)
+                .await?;
+            Ok(cases
+                .iter()
+                .map(|case| attached.list_obsolete_scans(case))
+                .collect())
+        }
+        .boxed()
+    }
+
     fn select_scans<'a>(
         &'a self,
         tenant: &'a Tenant,

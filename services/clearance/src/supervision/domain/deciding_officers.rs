@@ -245,7 +245,15 @@ impl<'a> DecidingOfficers<'a> {
             return Err(PermissionObstacle::CertifiedCarBanned { why }.into());
         }
 
-        let questions = judgement.open_objections(case);
+        let mut questions = judgement.open_objections(case);
+        // Where no authority works, one person confirms this correction, as any other.
+        if !self
+            .action
+            .authorities
+            .has_authority_for(&self.action.tenant)
+        {
+            questions.retain(|question| !question.is_removed_theft());
+        }
         let name_questions_for = |officers: Weight| {
             let names: Vec<String> = questions
                 .iter()

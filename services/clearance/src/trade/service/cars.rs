@@ -384,17 +384,30 @@ impl Trade {
         let obstacle = judge
             .find_obstacle_to_application(&caller.tenant, &car.case)
             .await?;
+        // For a planned day that has passed, the case would be READY again with the same obstacle.
+        let forget_passed_day = |trip: &mut Trip| {
+            trip.application_date
+                .take_if(|day| obstacle.is_some() && *day < today);
+        };
+        if obstacle.is_some() && car.trade.terms.trip.is_some() {
+            let change = |terms: &mut CarTerms| {
+                terms.trip.iter_mut().for_each(forget_passed_day);
+                Ok(())
+            };
+            let edit = self.begin_edit(caller);
+            self.store
+                .edit_car_terms(&edit, &car.case, &copy_terms_to_keep([car]), &change)
+                .await?;
+        }
+
         let change = |case: &mut Case| {
             case.reopen_for_submission(obstacle.as_ref())?;
             case.submit(context.at, today)?;
             car.trade.fill_case(case);
-            if obstacle.is_some() {
-                // For a planned day that has passed, the case would be READY again with the same obstacle.
-                case.trip.application_date.take_if(|day| *day < today);
-            }
+            forget_passed_day(&mut case.trip);
 
-            // The rules and the licence batch need the commodity code.
-            if case.trip.commodity_code.is_empty() {
+            // The papers of a sale need the commodity code. Without a contract, only the licence batch does.
+            if car.trade.contract.is_some() && case.trip.commodity_code.is_empty() {
                 return Err(Error::invalid_field(
                     "commodity_code",
                     FieldFault::missing(),

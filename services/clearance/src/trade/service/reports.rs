@@ -40,6 +40,7 @@ pub(crate) struct LicenceReport {
     pub(crate) batch_id: Uuid,
     /// An empty issuer means the company's commerce authority, and a quantity of 0 that of the batch.
     pub(crate) record: LicenceInput,
+    pub(crate) override_reason: String,
 }
 
 /// The deregistration of several cars, as their exporter reports it.
@@ -142,6 +143,7 @@ impl Trade {
             request_id,
             batch_id,
             mut record,
+            override_reason,
         } = report;
 
         self.ensure_reports_own_steps(caller, "licence")?;
@@ -168,6 +170,7 @@ impl Trade {
             batch_id,
             record,
             submits_open_batch: true,
+            override_reason,
         };
         self.licences.record_licence(caller, request).await
     }

@@ -4,9 +4,7 @@ use std::collections::BTreeSet;
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
-use tongguan_vocabulary::{
-    FieldFault, is_declaration_number, is_deregistration_number, is_licence_number,
-};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::{decode_facts, decode_page};
@@ -30,7 +28,10 @@ use crate::trade::service::scans::ScanRequest;
 use crate::trade::service::views::ViewOptions;
 use crate::trade::store::lists::CarFilter;
 use crate::trade::store::search::SearchWord;
-use crate::wire::{decode_request_id, decode_uuid};
+use crate::wire::numbers::{
+    decode_declaration_number, decode_deregistration_number, decode_licence_number,
+};
+use crate::wire::{decode_override_reason, decode_request_id, decode_uuid};
 
 const MAX_SERVICE_OUTLETS: usize = 50;
 const MAX_NAME_CHARS: usize = 200;
@@ -431,7 +432,8 @@ pub(crate) fn decode_licence_report(
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let batch_id = decode_uuid(&mut violations, "batch_id", &message.batch_id);
-    let number = violations.text("licence_number", &message.licence_number, 40);
+    let number = decode_licence_number(&mut violations, &message.licence_number);
+    let override_reason = decode_override_reason(&mut violations, &message.override_reason);
     let issuer = violations.optional_text("issuer", &message.issuer, 200);
     let valid_until = violations.optional_day("valid_until", message.valid_until);
     let issued = violations.day("issued", message.issued);
@@ -439,6 +441,7 @@ pub(crate) fn decode_licence_report(
     Ok(LicenceReport {
         request_id,
         batch_id,
+        override_reason,
         record: LicenceInput {
             number,
             issuer,
@@ -455,7 +458,11 @@ pub(crate) fn decode_exit_report(
 ) -> Result<(Vec<Uuid>, VehicleExit), Invalid> {
     let mut violations = Violations::default();
     let ids = decode_case_id_list(&mut violations, "case_ids", &message.case_ids);
-    let declaration = violations.text("declaration_number", &message.declaration_number, 64);
+    let declaration = decode_declaration_number(
+        &mut violations,
+        "declaration_number",
+        &message.declaration_number,
+    );
     let port = violations.optional_text("port", &message.port, 100);
     let date = violations.day("date", message.date);
 
@@ -472,7 +479,7 @@ pub(crate) fn decode_deregistration_report(
 ) -> Result<DeregistrationReport, Invalid> {
     let mut violations = Violations::default();
     let case_ids = decode_case_id_list(&mut violations, "case_ids", &message.case_ids);
-    let document = violations.text("document", &message.document, 100);
+    let document = decode_deregistration_number(&mut violations, &message.document);
     let date = violations.day("date", message.date);
 
     Ok(DeregistrationReport {
@@ -482,17 +489,15 @@ pub(crate) fn decode_deregistration_report(
     })
 }
 
-/// Checks the corrected number of a licence, and returns the id of its batch.
-pub(crate) fn decode_licence_correction(batch_id: &str, number: &str) -> Result<Uuid, Invalid> {
+/// Decodes the id of a batch and the corrected number of its licence.
+pub(crate) fn decode_licence_correction(
+    batch_id: &str,
+    number: &str,
+) -> Result<(Uuid, String), Invalid> {
     let mut violations = Violations::default();
     let id = decode_uuid(&mut violations, "batch_id", batch_id);
-    violations.check(is_licence_number(number), "licence_number", || {
-        FieldFault::wrong_format(
-            "26-65-123456",
-            "is not a licence number such as 26-65-123456",
-        )
-    });
-    violations.finish_with(Some(id))
+    let number = decode_licence_number(&mut violations, number);
+    violations.finish_with(Some((id, number)))
 }
 
 /// An officer must give a reason. An exporter may leave it out.
@@ -509,36 +514,26 @@ pub(crate) fn decode_reason_for_taking_back(
     violations.finish_with(Some(reason))
 }
 
-/// Checks the corrected number of a declaration, and returns the id of the case.
+/// Decodes the id of a case and the corrected number of its declaration.
 pub(crate) fn decode_exit_correction(
     message: &pb::CorrectReportedExitRequest,
-) -> Result<Uuid, Invalid> {
+) -> Result<(Uuid, String), Invalid> {
     let mut violations = Violations::default();
     let id = decode_uuid(&mut violations, "case_id", &message.case_id);
-    violations.check(
-        is_declaration_number(&message.declaration_number),
+    let number = decode_declaration_number(
+        &mut violations,
         "declaration_number",
-        || FieldFault::wrong_digit_count(18, "is not 18 digits"),
+        &message.declaration_number,
     );
-    violations.finish_with(Some(id))
+    violations.finish_with(Some((id, number)))
 }
 
-/// Checks the corrected number of a deregistration document, and returns the id of the case.
+/// Decodes the id of a case and the corrected number of its deregistration document.
 pub(crate) fn decode_deregistration_correction(
     message: &pb::CorrectDeregistrationRequest,
-) -> Result<Uuid, Invalid> {
+) -> Result<(Uuid, String), Invalid> {
     let mut violations = Violations::default();
     let id = decode_uuid(&mut violations, "case_id", &message.case_id);
-    violations.optional_text("document", &message.document, 100);
-    violations.check(
-        is_deregistration_number(&message.document),
-        "document",
-        || {
-            FieldFault::wrong_format(
-                "ZX20260001",
-                "is not a document number: it has at least 6 characters, with digits",
-            )
-        },
-    );
-    violations.finish_with(Some(id))
+    let number = decode_deregistration_number(&mut violations, &message.document);
+    violations.finish_with(Some((id, number)))
 }

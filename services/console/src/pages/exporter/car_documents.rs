@@ -1,14 +1,16 @@
 //! The documents of a car, each with its file, and the removal of a wrong one.
 
 use tongguan_api::clearance::v1::document::Kind;
-use tongguan_api::clearance::v1::{Case, Document, ListCaseScansRequest, RemoveCarDocumentRequest};
+use tongguan_api::clearance::v1::{
+    Case, ConfirmDocumentFileRequest, Document, ListCaseScansRequest, RemoveCarDocumentRequest,
+};
 
 use crate::address::{self, Address as _, Url};
 use crate::api::ApiError;
 use crate::documents::{DocumentNames, entered_result_of};
 use crate::locale::Locale;
 use crate::page::redirect_to;
-use crate::pages::document_files::stored_hashes;
+use crate::pages::document_files::list_stored_files;
 use crate::pages::scans::findings::describe_foreign_scans;
 use crate::pages::{Page, PageContext, validate_id};
 
@@ -20,6 +22,10 @@ pub(super) struct DocumentRow {
     pub(super) particulars: String,
     /// `None` if no file is stored.
     pub(super) file: Option<Url>,
+    /// True if clearance could not look into the file.
+    pub(super) is_unseen: bool,
+    /// `None` unless an unseen file waits for its confirmation.
+    pub(super) confirmation: Option<Url>,
 
     /// False if it was removed or replaced.
     pub(super) is_current: bool,
@@ -32,7 +38,7 @@ pub(super) async fn list_documents(
     case: &Case,
     names: &DocumentNames,
 ) -> Result<Vec<DocumentRow>, ApiError> {
-    let stored = stored_hashes(context, &case.case_id).await?;
+    let stored = list_stored_files(context, &case.case_id).await?;
     let locale = context.request.locale();
 
     // The bare file of a report was not taken back when its result was entered.
@@ -52,14 +58,17 @@ pub(super) async fn list_documents(
         .filter(|document| !was_completed(document))
         .map(|document| {
             let (case_id, id) = (&case.case_id, &document.document_id);
+            let file = stored.get(&document.sha256);
 
             DocumentRow {
                 name: names.name_of(&document.code),
                 file_name: document.file_name.clone(),
                 particulars: describe_particulars(document, &locale),
-                file: stored
-                    .contains(&document.sha256)
-                    .then(|| address::ViewDocument(case_id, id).into()),
+                file: file.map(|_| address::ViewDocument(case_id, id).into()),
+                is_unseen: file.is_some_and(|file| file.unseen),
+                confirmation: file
+                    .filter(|file| file.unseen && !file.confirmed)
+                    .map(|_| address::ConfirmDocument(case_id, id).into()),
 
                 is_current: document.replaced_by.is_empty(),
                 removal: (document.kind() != Kind::Mandate)
@@ -81,6 +90,21 @@ fn describe_particulars(document: &Document, locale: &Locale) -> String {
     let mut parts = vec![document.issuer.as_str(), days.as_str()];
     parts.retain(|part| !part.is_empty());
     parts.join(" · ")
+}
+
+pub(super) async fn confirm_document(
+    address::ConfirmDocument(case_id, document_id): address::ConfirmDocument,
+    context: PageContext,
+) -> Page {
+    let request = ConfirmDocumentFileRequest {
+        case_id: validate_id(&case_id)?.to_owned(),
+        document_id: validate_id(&document_id)?.to_owned(),
+    };
+    context.gateway.call(&request).await?;
+
+    Ok(redirect_to(
+        address::Car(&case_id).with_query(&[("saved", "1")]),
+    ))
 }
 
 pub(super) async fn remove_document(

@@ -12,7 +12,7 @@ use tongguan_api::registry::v1::{
 
 use super::contracts::{fetch_contracts, label_contracts, link_to_new_contract};
 use super::form_page::FormPage;
-use super::history::{add_history_section, remove_ticked_statements};
+use super::history::{add_history_section, apply_form_to_history};
 use super::outcome::BulkActionOutcome;
 use super::selection::{CarExt as _, fetch_cars};
 use super::vehicle_form::{
@@ -203,9 +203,9 @@ impl StoredCar {
         serde_json::from_value(self.vehicle["history"].clone()).unwrap_or_default()
     }
 
-    /// Records the history without the statements that the form takes back, if there are any.
+    /// Records the history, if the form answers a question or takes a statement back.
     async fn save_history(&self, context: &PageContext, form: &Form) -> Result<(), ApiError> {
-        let history = remove_ticked_statements(&self.history(), form);
+        let history = apply_form_to_history(&self.history(), form);
         if history == self.history() {
             return Ok(());
         }

@@ -119,10 +119,16 @@ impl BatchesAwaitingLicence {
                 .concerning(ViolationKind::LicenceTooLong.code())
                 .with_hint(text!(language, "shipping-licence-valid-until-hint")),
         ];
+        let reason = Control::text(
+            "override_reason",
+            text!(language, "shipping-licence-override-reason"),
+        )
+        .with_hint(text!(language, "shipping-licence-override-hint"));
 
         Form::new(language)
             .section(text!(language, "console-field-licence-number"), numbers)
             .section(text!(language, "shipping-licence-shared"), shared)
+            .collapsed_section(text!(language, "shipping-licence-lapsed-papers"), [reason])
     }
 
     #[expect(
@@ -277,6 +283,7 @@ async fn send_licence(
         issued: licence.issued,
         valid_until: licence.valid_until,
         quantity: licence.quantity,
+        override_reason: licence.override_reason,
         submit_open_batch: batch.state() == State::Open,
         submit_time: batch
             .submit_time

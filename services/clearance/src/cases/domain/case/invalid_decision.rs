@@ -14,6 +14,15 @@ impl Case {
         self.grounds.clone_from(&change.grounds);
         self.barred = change.bans_export;
         self.late_blockers.clone_from(&change.blockers);
+
+        // Officers confirmed the removal of an earlier mark, not of this one.
+        if change.grounds.iter().any(Ground::is_theft) {
+            let answered = Ground::removed_theft().to_string();
+            self.settled_questions
+                .retain(|question| *question != answered);
+            self.accepted_change
+                .take_if(|question| *question == answered);
+        }
     }
 
     /// True if the case has recorded this very change.

@@ -25,6 +25,53 @@ pub(super) fn find_blank_file(values: &CaseValues<'_>) -> Option<Explanation> {
     })
 }
 
+/// Reports the needed documents of which only a hash was sent, where an authority relies on them.
+pub(super) fn find_documents_without_file(values: &CaseValues<'_>) -> Option<Explanation> {
+    let provenance = values.case?.provenance.as_ref()?;
+    let codes = list_needed_codes(values, |index| {
+        provenance.needs_files && !provenance.has_file(index)
+    })?;
+
+    Some(Explanation {
+        facts: cite_documents(&codes),
+        en: format!("no file is stored for {}", codes.join(", ")),
+        zh: format!("有单证未上传文件（{}）", codes.join("、")),
+    })
+}
+
+/// Reports the needed documents whose files could not be looked into, and that nobody has confirmed.
+pub(super) fn find_unconfirmed_files(values: &CaseValues<'_>) -> Option<Explanation> {
+    let provenance = values.case?.provenance.as_ref()?;
+    let codes = list_needed_codes(values, |index| provenance.unseen_files.contains(&index))?;
+
+    Some(Explanation {
+        facts: cite_documents(&codes),
+        en: format!("we could not look into the file of {}", codes.join(", ")),
+        zh: format!("有单证的文件内容系统无法查看（{}）", codes.join("、")),
+    })
+}
+
+/// The codes of the needed documents whose indexes meet a condition; `None` if there are none.
+fn list_needed_codes<'a>(
+    values: &CaseValues<'a>,
+    condition: impl Fn(usize) -> bool,
+) -> Option<Vec<&'a str>> {
+    let case = values.case?;
+    let codes: Vec<&str> = case
+        .documents
+        .iter()
+        .enumerate()
+        .filter(|(index, document)| condition(*index) && is_needed(document, case, values))
+        .map(|(_, document)| document.code.as_str())
+        .collect();
+    (!codes.is_empty()).then_some(codes)
+}
+
+fn cite_documents(codes: &[&str]) -> Vec<(String, String)> {
+    let cite = |code: &&str| ("document".to_owned(), (*code).to_owned());
+    codes.iter().map(cite).collect()
+}
+
 /// Reports the documents that are scans of void or replaced papers.
 pub(super) fn find_obsolete_scans(values: &CaseValues<'_>) -> Option<Explanation> {
     let (mut facts, mut en, mut zh) = (Vec::new(), Vec::new(), Vec::new());

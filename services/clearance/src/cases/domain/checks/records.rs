@@ -1,8 +1,48 @@
-//! Checks of what the repair records say about damage.
+//! Checks of what the repair records and the exporter say about damage.
 
-use super::Explanation;
+use serde_json::Value;
+use tongguan_facts::Fact;
+
 use super::field::CaseValues;
+use super::{Explanation, SEES_DECLARED_DAMAGE_SINCE};
 use crate::cases::domain::evidence::MaintenanceEvidence;
+
+/// A kind of damage that an inspection report must not lack.
+struct GraveDamage {
+    code: &'static str,
+    zh: &'static str,
+    /// The words of `vehicle.damage` that state it.
+    words: &'static [&'static str],
+    is_on_record: fn(&MaintenanceEvidence) -> bool,
+}
+
+const GRAVE_DAMAGE: [GraveDamage; 4] = [
+    GraveDamage {
+        code: "flood",
+        zh: "泡水",
+        words: &["flood", "water"],
+        is_on_record: |records| records.flood,
+    },
+    GraveDamage {
+        code: "fire",
+        zh: "火烧",
+        words: &["fire"],
+        is_on_record: |records| records.fire,
+    },
+    GraveDamage {
+        code: "structural",
+        zh: "结构损伤",
+        words: &["structural", "major_accident", "cut_chassis"],
+        is_on_record: |records| records.structural,
+    },
+    // A total loss in the repair records holds the car whatever the report says.
+    GraveDamage {
+        code: "total_loss",
+        zh: "全损",
+        words: &["total_loss"],
+        is_on_record: |_| false,
+    },
+];
 
 /// Reports that the repair records show a total loss. Few markets have a rule for that, so an officer decides.
 pub(super) fn find_total_loss(values: &CaseValues<'_>) -> Option<Explanation> {
@@ -25,27 +65,66 @@ pub(super) fn find_unclear_damage(values: &CaseValues<'_>) -> Option<Explanation
     })
 }
 
-/// Reports flood, fire or structural damage that the repair records show and the inspection report does not.
+/// Reports damage that the inspection report lacks, whether the repair records or the exporter state it.
 pub(super) fn find_damage_missed_by_inspection(values: &CaseValues<'_>) -> Option<Explanation> {
-    let records = repair_records(values)?;
     let gathered = values
         .gathered
         .filter(|gathered| gathered.inspection.is_some())?;
+    let records = repair_records(values);
+    let declared = list_declared_damage(values);
 
-    let kinds = [
-        (records.flood, "flood", "泡水"),
-        (records.fire, "fire", "火烧"),
-        (records.structural, "structural", "结构损伤"),
-    ];
-    let (_, kind, kind_zh) = kinds.into_iter().find(|(is_on_record, kind, _)| {
-        *is_on_record && !gathered.inspected_damage().any(|damage| damage == *kind)
-    })?;
+    GRAVE_DAMAGE.iter().find_map(|damage| {
+        let GraveDamage { code, zh, .. } = damage;
+        if gathered.inspected_damage().any(|found| found == *code) {
+            return None;
+        }
 
-    Some(Explanation {
-        facts: vec![("maintenance damage".to_owned(), kind.to_string())],
-        en: format!("the repair records show {kind} damage, but the inspection report does not"),
-        zh: format!("维修记录显示{kind_zh}，检测报告却未记载"),
+        let (fact, source, source_zh) = if records.is_some_and(damage.is_on_record) {
+            (
+                "maintenance damage",
+                "the repair records show",
+                "维修记录显示",
+            )
+        } else if damage.words.iter().any(|word| declared.contains(word)) {
+            (
+                "declared damage",
+                "the exporter's data show",
+                "出口企业申报的资料显示",
+            )
+        } else {
+            return None;
+        };
+        Some(Explanation {
+            facts: vec![(fact.to_owned(), (*code).to_owned())],
+            en: format!(
+                "{source} {} damage, but the inspection report does not",
+                code.replace('_', " ")
+            ),
+            zh: format!("{source_zh}{zh}，检测报告却未记载"),
+        })
     })
+}
+
+/// The words of `vehicle.damage` that the exporter has entered, in the registry or in the case.
+fn list_declared_damage<'a>(values: &CaseValues<'a>) -> Vec<&'a str> {
+    if values.version < SEES_DECLARED_DAMAGE_SINCE {
+        return Vec::new();
+    }
+
+    let vehicle = values
+        .gathered
+        .and_then(|gathered| gathered.vehicle.as_ref());
+    let in_registry = vehicle
+        .into_iter()
+        .flat_map(|vehicle| &vehicle.history.damage);
+    let in_case = values
+        .case
+        .and_then(|case| case.declared.get(Fact::Damage.name()))
+        .and_then(|set| set.get("has").unwrap_or(set).as_array())
+        .into_iter()
+        .flatten()
+        .filter_map(Value::as_str);
+    in_registry.map(String::as_str).chain(in_case).collect()
 }
 
 fn repair_records<'a>(values: &CaseValues<'a>) -> Option<&'a MaintenanceEvidence> {

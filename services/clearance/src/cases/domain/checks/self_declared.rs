@@ -86,3 +86,15 @@ pub(super) fn find_euro_stage_above_registered(values: &CaseValues<'_>) -> Optio
         zh,
     ))
 }
+
+/// Reports the texts of the exporter's list that may bar the car, and that nobody has explained.
+pub(super) fn find_unclear_list(values: &CaseValues<'_>) -> Option<Explanation> {
+    let places = &values.gathered?.vehicle.as_ref()?.history.unread_column;
+
+    // A list that is imported again brings its answered doubts back. They take no licence away.
+    (!places.is_empty() && values.case?.licence.is_none()).then(|| Explanation {
+        facts: vec![("unclear text".to_owned(), places.clone())],
+        en: format!("the exporter's list has an unclear text that may bar the car ({places})"),
+        zh: format!("清单中有含义不明、可能影响出口的内容（{places}）"),
+    })
+}

@@ -28,9 +28,12 @@ use ContradictionSeverity::{Doubtful, Impossible, Unusual};
 
 // The ids of the checks that other code treats specially.
 pub(super) const BLANK_FILE: &str = "BLANK-FILE";
+pub(crate) const FILE_NOT_SEEN: &str = "FILE-NOT-SEEN";
+pub(crate) const FILE_NOT_STORED: &str = "FILE-NOT-STORED";
 pub(crate) const FINDING_ON_PAPER: &str = "FINDING-ON-PAPER";
 pub(super) const FINDING_TAKEN_BACK: &str = "FINDING-TAKEN-BACK";
 pub(crate) const INSPECTED_DAMAGE: &str = "INSPECTED-DAMAGE";
+pub(super) const LIST_UNCLEAR: &str = "LIST-UNCLEAR";
 pub(super) const OBSOLETE_SCAN: &str = "OBSOLETE-SCAN";
 pub(super) const ODOMETER_WENT_BACK: &str = "ODOMETER-WENT-BACK";
 pub(super) const ODOMETER_ROSE: &str = "ODOMETER-ROSE-TOO-FAST";
@@ -122,6 +125,9 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     ConsistencyCheck { since: 3, ..check("ONE-FILE-FOR-MANY", Doubtful, Custom(files::find_file_used_for_many_documents), Remedy::OwnFiles) },
     ConsistencyCheck { since: 5, ..check(BLANK_FILE, Doubtful, Custom(files::find_blank_file), Remedy::ReadableFile) },
     ConsistencyCheck { since: 9, ..check(OBSOLETE_SCAN, Doubtful, Custom(files::find_obsolete_scans), Remedy::ValidPaper) },
+    ConsistencyCheck { since: 10, ..check(FILE_NOT_STORED, Doubtful, Custom(files::find_documents_without_file), Remedy::StoredFile) },
+    ConsistencyCheck { since: 10, ..check(FILE_NOT_SEEN, Doubtful, Custom(files::find_unconfirmed_files), Remedy::ConfirmedFile) },
+    ConsistencyCheck { since: 10, ..check(LIST_UNCLEAR, Impossible, Custom(self_declared::find_unclear_list), Remedy::Answer) },
     // The inspection.
     ConsistencyCheck { since: 7, ..check(INSPECTED_DAMAGE, Doubtful, Custom(find_inspected_damage), Remedy::Decision) },
     ConsistencyCheck { since: 7, ..check(REPORT_TOO_OLD, Doubtful, Custom(find_old_report), Remedy::Inspection) },

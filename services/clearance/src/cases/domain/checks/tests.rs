@@ -120,7 +120,11 @@ const TABLE: &[(Change, &[&str])] = &[
         &["INSPECTED-DAMAGE"],
     ),
     (|d| d.inspection.damage = vec!["hail".into()], &[]),
-    (|d| d.vehicle.history.damage = vec!["flood".into()], &[]),
+    (
+        |d| d.vehicle.history.damage = vec!["flood".into()],
+        &["RECORDS-UNLIKE-INSPECTION"],
+    ),
+    (|d| d.vehicle.history.damage = vec!["hail".into()], &[]),
     // The application is on 2 March 2026, which is 180 days after 3 September 2025.
     (
         |d| {

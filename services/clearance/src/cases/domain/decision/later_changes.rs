@@ -68,17 +68,19 @@ pub(in crate::cases::domain) fn find_change_after_decision(
         .and_then(|situations| situations.get("has").unwrap_or(situations).as_array())
         .cloned()
         .unwrap_or_default();
-    let new_prohibition = vehicle.prohibitions.iter().find(|prohibition| {
+    let new_prohibitions = vehicle.prohibitions.iter().filter(|prohibition| {
         prohibition_name_by_number(prohibition.number)
             .is_none_or(|word| !known_situations.iter().any(|situation| situation == word))
     });
-    if let Some(prohibition) = new_prohibition {
-        return Some(ChangeAfterDecision::export_ban(
-            Ground::ProhibitedSituation {
-                number: prohibition.number,
-                fact: prohibition.fact.clone(),
-            },
-        ));
+    // A theft comes first, because the case must remember it after its mark is gone.
+    let ground = new_prohibitions
+        .map(|prohibition| Ground::ProhibitedSituation {
+            number: prohibition.number,
+            fact: prohibition.fact.clone(),
+        })
+        .min_by_key(|ground| !ground.is_theft());
+    if let Some(ground) = ground {
+        return Some(ChangeAfterDecision::export_ban(ground));
     }
 
     if vehicle.deregistered.is_some() {

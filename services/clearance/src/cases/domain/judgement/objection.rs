@@ -134,6 +134,11 @@ impl Objection {
         case.settled_questions.contains(&self.key())
     }
 
+    /// True for the question that remains when the mark of a theft is removed.
+    pub fn is_removed_theft(&self) -> bool {
+        matches!(&self.cause, Cause::Ground(ground) if *ground == Ground::removed_theft())
+    }
+
     pub(super) fn is_change_of_evidence(&self) -> bool {
         matches!(&self.cause, Cause::Ground(ground) if ground.is_change_of_evidence())
     }

@@ -50,6 +50,9 @@ impl WaiverKind {
             {
                 Self::OpenQuestions
             }
+            _ if matches!(check, Some(checks::FILE_NOT_STORED | checks::FILE_NOT_SEEN)) => {
+                Self::Documents
+            }
             (_, NO_VEHICLE) => Self::Registration,
             _ if id.starts_with("HOLD-") => Self::Stop,
             (ReasonSeverity::Refuses, _) => Self::Ban,

@@ -10,7 +10,6 @@ use uuid::Uuid;
 use super::Judge;
 use super::current_evidence::CurrentEvidence;
 use crate::cases::domain::decision::ChangeAfterDecision;
-use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::judgement::Judgement;
 use crate::cases::domain::{Case, State};
 use crate::error::Error;
@@ -34,9 +33,13 @@ impl Application {
 }
 
 impl Judge {
-    /// Judges the READY cars whose records are no longer those of their decisions. The cases need no decisions, and
-    /// documents only for an application. Few cars are judged here; all are judged before their certificates.
-    pub(crate) async fn judge_changed_cars(
+    /// Judges READY cars: for a granted licence all, and for an application those whose own records
+    /// are no longer those of their decisions. The cases need no decisions, and documents only for
+    /// an application.
+    ///
+    /// A car with unchanged records is left out during an outage. What the other services hold
+    /// against it still stops its certificate.
+    pub(crate) async fn judge_ready_cars(
         &self,
         tenant: &Tenant,
         cases: &[Case],
@@ -47,59 +50,43 @@ impl Judge {
             .filter(|case| case.state == State::Ready)
             .collect();
         let records = self.read_own_records(tenant, &ready).await?;
-        let mut restricted = BTreeSet::new();
-        if application == Application::Granted {
-            restricted = self.find_restricted_vehicles(tenant, &ready).await;
+
+        let mut unchanged = BTreeSet::new();
+        let mut own_records = BTreeMap::new();
+        for (case, records) in ready.iter().zip(records) {
+            if records.matches(case, application.day_of(case)) {
+                if application != Application::Granted {
+                    continue;
+                }
+                unchanged.insert(case.id);
+            }
+            own_records.insert(case.id, records);
         }
+        let ids: Vec<Uuid> = own_records.keys().copied().collect();
+        let mut cases = self.store.find_cases(tenant, &ids).await?;
+        cases.sort_by_key(|case| case.id);
 
-        let mut changed_records: BTreeMap<Uuid, _> = ready
-            .iter()
-            .zip(records)
-            .filter(|(case, records)| {
-                !records.matches(case, application.day_of(case)) || restricted.contains(&case.vin)
-            })
-            .map(|(case, records)| (case.id, records))
-            .collect();
-        let ids: Vec<Uuid> = changed_records.keys().copied().collect();
-        let mut changed = self.store.find_cases(tenant, &ids).await?;
-        changed.sort_by_key(|case| case.id);
-
-        let vins: Vec<Vin> = changed.iter().map(|case| case.vin).collect();
+        let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
         let available = self.read_available_evidence(tenant, &vins).await;
-        let mut current = Vec::with_capacity(changed.len());
-        for (case, available) in changed.iter_mut().zip(available) {
+        let mut current = Vec::with_capacity(cases.len());
+        for (case, available) in cases.iter_mut().zip(available) {
             case.applied_on = application.day_of(case);
-            let records = changed_records.remove(&case.id).unwrap_or_default();
+            let records = own_records.remove(&case.id).unwrap_or_default();
             current.push(CurrentEvidence::new(records, available));
         }
 
         let today = self.clock.today_in_china();
         let judged = self
-            .judge_afresh(tenant, &Vec::from_iter(&changed), current, today)
+            .judge_afresh(tenant, &Vec::from_iter(&cases), current, today)
             .await?;
         let judgements = judged
             .into_iter()
             .map(|judged| judged.map(|judged| judged.judgement));
-        Ok(changed.into_iter().zip(judgements).collect())
-    }
-
-    /// The cars with an entry in the registry that could forbid their export; none while the registry is down.
-    async fn find_restricted_vehicles(&self, tenant: &Tenant, cases: &[&Case]) -> BTreeSet<Vin> {
-        let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
-        if vins.is_empty() {
-            return BTreeSet::new();
-        }
-        let vehicles = self
-            .peers
-            .get_vehicles(tenant, &vins)
-            .await
-            .unwrap_or_default();
-
-        vins.into_iter()
-            .zip(vehicles)
-            .filter(|(_, vehicle)| vehicle.as_ref().is_some_and(has_restricting_registry_entry))
-            .map(|(vin, _)| vin)
-            .collect()
+        Ok(cases
+            .into_iter()
+            .zip(judgements)
+            .filter(|(case, judgement)| judgement.is_ok() || !unchanged.contains(&case.id))
+            .collect())
     }
 
     /// What keeps a complete READY case from being applied for now; `None` for a case in another state.
@@ -119,12 +106,4 @@ impl Judge {
             .await?;
         Ok(judgement.approve(case).err())
     }
-}
-
-/// Returns true if the registry has any entry that could forbid the export.
-fn has_restricting_registry_entry(vehicle: &VehicleEvidence) -> bool {
-    !vehicle.prohibitions.is_empty()
-        || !vehicle.encumbrances.is_empty()
-        || !vehicle.export_bans.is_empty()
-        || vehicle.deregistered.is_some()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::{Tenant, Vin, is_sample_vin};
 use uuid::Uuid;
 
 use super::Judge;
@@ -28,6 +28,7 @@ impl Judge {
         let reopenings = self.read_reopenings(tenant, cases).await?;
         let mut judgements = self.store.find_current_judgements(tenant, &ids).await?;
         let authorities = self.callers.authorities();
+        let is_supervised = !self.callers.config.simulated && authorities.has_authority_for(tenant);
 
         let mut records = Vec::with_capacity(cases.len());
         for ((case, compliance), terms) in cases.iter().zip(compliance_statuses).zip(all_terms) {
@@ -48,6 +49,12 @@ impl Judge {
                 planned_trip: terms.contract.trip.filter(|trip| trip.differs_from(case)),
                 changed_buyer_facts,
                 obsolete_scans: terms.obsolete_scans,
+                // An issued certificate keeps the rule by which it was judged.
+                needs_files: if case.is_certified() {
+                    case.needs_files()
+                } else {
+                    is_supervised && !is_sample_vin(case.vin.as_str())
+                },
                 blockers,
                 overridden_ban: find_ban_overridden_without_authority(case, tenant, &authorities),
                 stored_judgement: judgements.remove(&case.id),

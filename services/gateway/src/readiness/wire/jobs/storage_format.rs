@@ -78,11 +78,7 @@ pub(crate) fn decode_own_markets(listings: &[Vec<u8>]) -> BTreeSet<String> {
 
 /// Converts a car to the JSON in which other jobs store it.
 pub(crate) fn listing_to_json(listing: &[u8]) -> Value {
-    pb::Listing::decode(listing).map_or(Value::Null, |mut listing| {
-        // Older replicas refuse stored JSON with a field that they do not know.
-        if let Some(vehicle) = listing.source.as_mut().and_then(|row| row.vehicle.as_mut()) {
-            vehicle.doubts.clear();
-        }
+    pb::Listing::decode(listing).map_or(Value::Null, |listing| {
         serde_json::to_value(listing).unwrap_or_default()
     })
 }

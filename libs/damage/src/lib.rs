@@ -1,4 +1,5 @@
-//! Reads a Chinese repair text clause by clause, for flood, fire, total loss and major repairs.
+//! Reads a Chinese text clause by clause, for flood, fire, total loss and major repairs. The text is
+//! a workshop's repair record, or a remark in a dealer's list.
 //!
 //! One word proves little: 无泡水痕迹 denies a flood, 涉水险 is an insurance, and 大灯进水 is a leaking lamp. So each alarming
 //! term is read with its neighbours. A text that can be read both ways is [`Certainty::Doubtful`], and a person decides.
@@ -6,8 +7,9 @@
 mod terms;
 
 use serde::Deserialize;
+use tongguan_vocabulary::half_width;
 
-use super::text::normalise_text;
+pub use terms::{RemarkWord, list_remark_words, remove_known_terms};
 use terms::{TermOccurrence, TermRole, find_terms_in_clause};
 
 /// A clause ends at these characters. The enumeration comma does not end it, because a negation covers a whole list.
@@ -19,16 +21,22 @@ const MAX_REACH: usize = 24;
 /// A kind of damage, major repair or use that a repair text can reveal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
-pub(crate) enum RepairEventKind {
+pub enum RepairEventKind {
+    /// Damage to a part that bears the body.
     Structural,
+    /// The car stood in water.
     Flood,
+    /// The car burnt.
     Fire,
     /// An insurer wrote the car off.
     TotalLoss,
     /// Deployed or replaced airbags.
     Airbag,
+    /// A repaired or replaced traction battery.
     Battery,
+    /// A replaced engine.
     Engine,
+    /// A replaced odometer.
     Meter,
     /// Use as taxi, hire or driving-school car.
     Commercial,
@@ -36,7 +44,7 @@ pub(crate) enum RepairEventKind {
 
 impl RepairEventKind {
     /// True for damage that can bar a car. A doubt about it needs a person.
-    pub(crate) fn is_damage(self) -> bool {
+    pub fn is_damage(self) -> bool {
         matches!(
             self,
             Self::Structural | Self::Flood | Self::Fire | Self::TotalLoss
@@ -44,18 +52,24 @@ impl RepairEventKind {
     }
 }
 
+/// How firmly a text asserts an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Certainty {
+pub enum Certainty {
+    /// The text can be read both ways.
     Doubtful,
+    /// The text states it.
     Certain,
 }
 
 /// A kind of damage or repair that a text mentions, with the word that shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct RepairEventMention {
-    pub(crate) indicator: RepairEventKind,
-    pub(crate) certainty: Certainty,
-    pub(crate) word: &'static str,
+pub struct RepairEventMention {
+    /// What happened.
+    pub indicator: RepairEventKind,
+    /// How firmly the text says so.
+    pub certainty: Certainty,
+    /// The term that shows it.
+    pub word: &'static str,
 }
 
 /// How firmly one term asserts its damage or repair, before the other clauses are considered.
@@ -72,8 +86,12 @@ enum AssertionStrength {
 
 /// Finds the kinds of damage and major repair that a Chinese repair text states or suggests. A suspicion is dropped if a
 /// later clause denies it.
-pub(crate) fn find_repair_event_mentions(text: &str) -> Vec<RepairEventMention> {
-    let text = normalise_text(text);
+pub fn find_repair_event_mentions(text: &str) -> Vec<RepairEventMention> {
+    let text: String = text
+        .chars()
+        .filter(|character| *character != '\u{FEFF}')
+        .map(half_width)
+        .collect();
     let clauses: Vec<Vec<TermOccurrence>> = text
         .split(CLAUSE_ENDS)
         .map(|clause| find_terms_in_clause(clause.trim()))
@@ -141,7 +159,7 @@ pub(crate) fn find_repair_event_mentions(text: &str) -> Vec<RepairEventMention> 
 }
 
 /// True if a text says that the odometer was replaced.
-pub(crate) fn states_odometer_replacement(text: &str) -> bool {
+pub fn states_odometer_replacement(text: &str) -> bool {
     find_repair_event_mentions(text).iter().any(|mention| {
         mention.indicator == RepairEventKind::Meter && mention.certainty == Certainty::Certain
     })

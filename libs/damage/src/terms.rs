@@ -1,4 +1,4 @@
-//! Splits a clause of a repair text into the terms of `data/repair_terms.json`.
+//! Splits a clause of a repair text into the terms of `data/terms.json`.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -8,7 +8,7 @@ use serde::Deserialize;
 
 use super::RepairEventKind;
 
-const TABLE: &str = include_str!("../../../data/repair_terms.json");
+const TABLE: &str = include_str!("../data/terms.json");
 
 /// `None` only if the table is broken, which a test rules out.
 static LEXICON: LazyLock<Option<RepairLexicon>> = LazyLock::new(|| RepairLexicon::parse(TABLE));
@@ -75,6 +75,7 @@ pub(super) struct LexiconTerm {
 
 struct RepairLexicon {
     terms: Vec<LexiconTerm>,
+    table: TermTable,
     matcher: AhoCorasick,
 }
 
@@ -84,6 +85,8 @@ type WordsByEventKind = BTreeMap<RepairEventKind, String>;
 #[derive(Deserialize)]
 struct TermTable {
     event: WordsByEventKind,
+    event_in_remark: WordsByEventKind,
+    event_in_history: WordsByEventKind,
     hint: WordsByEventKind,
     exposure: WordsByEventKind,
     faint_exposure: WordsByEventKind,
@@ -191,8 +194,59 @@ impl RepairLexicon {
             .build(terms.keys())
             .ok()?;
         let terms = terms.into_values().collect();
-        Some(Self { terms, matcher })
+        Some(Self {
+            terms,
+            table,
+            matcher,
+        })
     }
+}
+
+/// A word that names an event by itself in a dealer's remark.
+#[derive(Debug, Clone, Copy)]
+pub struct RemarkWord {
+    /// The word.
+    pub word: &'static str,
+    /// The event that it names.
+    pub event: RepairEventKind,
+    /// True if it does so only in a text that is known to be about the car's history.
+    pub needs_history: bool,
+}
+
+/// The words that name an event in a dealer's remark. A list needs them one by one, because it also
+/// finds them in headings, and under one negation with a theft or a mortgage.
+pub fn list_remark_words() -> Vec<RemarkWord> {
+    let Some(RepairLexicon { table, .. }) = LEXICON.as_ref() else {
+        return Vec::new();
+    };
+
+    let mut words = Vec::new();
+    for (by_event, needs_history) in [
+        (&table.event, false),
+        (&table.event_in_remark, false),
+        (&table.event_in_history, true),
+    ] {
+        for (&event, list) in by_event {
+            words.extend(list.split(' ').map(|word| RemarkWord {
+                word,
+                event,
+                needs_history,
+            }));
+        }
+    }
+    words
+}
+
+/// A clause without the terms that [`find_repair_event_mentions`](super::find_repair_event_mentions)
+/// understands.
+pub fn remove_known_terms(clause: &str) -> String {
+    let mut rest = String::new();
+    if let Some(lexicon) = LEXICON.as_ref() {
+        lexicon
+            .matcher
+            .replace_all_with(clause, &mut rest, |_, _, _| true);
+    }
+    rest
 }
 
 /// The known terms of a clause, from left to right. Where terms overlap, the first and then the longest counts.

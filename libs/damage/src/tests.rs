@@ -4,8 +4,8 @@ use proptest::prelude::*;
 
 use super::*;
 
-const EXAMPLES: &str = include_str!("../../../tests/sentences/examples.tsv");
-const HELD_OUT: &str = include_str!("../../../tests/sentences/held_out.tsv");
+const EXAMPLES: &str = include_str!("../tests/sentences/examples.tsv");
+const HELD_OUT: &str = include_str!("../tests/sentences/held_out.tsv");
 
 /// The label that the reader gives a sentence, in the words of the files.
 fn classify_sentence(sentence: &str) -> &'static str {
