@@ -162,6 +162,8 @@ async fn one_service_is_restored_in_place_and_a_lost_folder_as_a_whole() {
     fs::remove_dir_all(folder.join("data")).unwrap();
     run_command(&folder, &restore);
     start(&folder).unwrap().kill();
+    assert!(list_losses(&folder, Role::Clearance).contains("clearance went back in time"));
+    run_command(&folder, &["restore", "--acknowledge-loss"]);
     assert_eq!(list_losses(&folder, Role::Gateway), "");
     fs::remove_dir_all(folder).unwrap();
 }

@@ -175,3 +175,22 @@ async fn each_theft_mark_that_the_exporter_removes_needs_a_confirmation() {
     }
     platform.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn customs_stops_a_real_car_of_a_simulated_issuer_and_names_that_cause() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.submit().await;
+    car.certify().await;
+
+    let path = car.certificate_path(":reserve").await;
+    let request = json!({ "movement": "940220260000000001", "acceptTest": false });
+    let refusal = platform.try_post(CUSTOMS, &path, request).await;
+
+    assert_eq!(refusal_of(&refusal), "DECLARATION_REFUSED");
+    assert!(
+        text(&refusal["message"]).contains("ISSUER_SIMULATED"),
+        "{refusal}"
+    );
+    platform.stop().await;
+}

@@ -263,7 +263,7 @@ impl ExportTrade for TradeHandlers {
         let mut ids = requests::decode_case_ids(&request.case_ids)?;
 
         let open = write.skip_finished(&mut ids).await?;
-        let work = self.service.submit_cars(&caller, ids);
+        let work = self.service.submit_cars(&caller, &request.request_id, ids);
         Ok(Response::new(
             open.run(Box::pin(work), cars::encode_results).await?,
         ))

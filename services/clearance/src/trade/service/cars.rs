@@ -356,6 +356,7 @@ impl Trade {
     pub(crate) async fn submit_cars(
         &self,
         caller: &Caller,
+        request_id: &str,
         ids: Vec<Uuid>,
     ) -> Result<Vec<CarResult>, Error> {
         let cars = self.read_requested_cars(caller, &ids).await?;
@@ -363,7 +364,7 @@ impl Trade {
         let mut results = Vec::with_capacity(ids.len());
         for id in ids {
             let outcome = match cars.get_as_exporter(id) {
-                Ok(car) => self.submit_car(caller, car).await,
+                Ok(car) => self.submit_car(caller, request_id, car).await,
                 Err(error) => Err(error),
             };
             results.push(cars.build_result(id, outcome));
@@ -372,11 +373,18 @@ impl Trade {
     }
 
     /// Submits a case, filling in the data of its company, contract and terms.
-    async fn submit_car(&self, caller: &Caller, car: &Car) -> Result<(), Error> {
+    async fn submit_car(&self, caller: &Caller, request_id: &str, car: &Car) -> Result<(), Error> {
         let context = self.callers.change_context(caller);
+        // The results of the call are stored only at its end. After a crash, its repetition must
+        // find each submission that was stored.
+        let key = if request_id.is_empty() {
+            String::new()
+        } else {
+            format!("{request_id}/{}", car.case.id)
+        };
         let idempotency = self
             .callers
-            .idempotent_request(caller, "BatchSubmitCars", "", &());
+            .idempotent_request(caller, "SubmitCar", &key, &());
         let today = self.clock.today_in_china();
 
         let id = car.case.id;
@@ -416,14 +424,16 @@ impl Trade {
             Ok(AuditEvent::new("SUBMITTED"))
         };
 
-        let submitted = self
+        let is_opened_by_agent = self
             .case_store
-            .change_case(&idempotency, &context, id, &change)
+            .change_case_with_result(&idempotency, &context, id, &change, |case| {
+                case.mandate_history.is_opened_by_agent
+            })
             .await?;
         self.wake_worker.notify_one();
 
         // The submission has confirmed the agent's mandate.
-        if submitted.mandate_history.is_opened_by_agent {
+        if is_opened_by_agent {
             self.cases.publish_mandates_now(&caller.tenant, id).await;
         }
         Ok(())
