@@ -51,6 +51,7 @@ async function countAttempts(requestId) {
   return attempts;
 }
 
+assert.throws(() => connect("htps://127.0.0.1:7070"), /unknown scheme/);
 await Promise.all([uploadList(), ...Array.from({ length: CALLERS }, callManyTimes)]);
 assert.equal(await countAttempts(""), 1);
 assert.ok((await countAttempts("job-1")) > 1);

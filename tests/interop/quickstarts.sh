@@ -129,6 +129,8 @@ TYPESCRIPT
         "$modules/.bin/tsc" --strict --noEmit --target es2022 --module nodenext --typeRoots "$modules/@types" --types node types.mts
 )
 
+test_typescript() { npm test --prefix "$clone/$CLIENTS/typescript"; }
+
 become_tongguan() { # in a subshell; nothing of the caller's environment reaches it but these; port 0 is a free one
     cd "$work" && exec env -i PATH="$PATH" HOME="$work" TONGGUAN_DATA__FOLDER="$work/data" TONGGUAN_TEST_PANICS="${TONGGUAN_TEST_PANICS:-$work/panics}" \
         TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0 \
@@ -252,6 +254,7 @@ check 'python: quick-start with the wheel' python_quickstart
 check 'typescript: quick-start' typescript_quickstart
 check 'typescript: says what it must' decided "$work/typescript.out"
 check 'typescript: types and style' check_typescript
+check 'typescript: tests' test_typescript
 check 'typescript says what python says' same
 check 'JSON says what python says' json_says_so
 printf 'CID,名称,上牌时间\n17,大众 朗逸 2019款 1.5L 自动舒适版 国VI,2019年08月\n' >"$work/typescript/che168.csv" # invented

@@ -1,13 +1,16 @@
 """Tests how the client connects, without a server: `python -m unittest discover tests`."""
 
+import json
 import pickle
 import unittest
-import warnings
+from pathlib import Path
 from unittest import mock
 
 import grpc
 
 import tongguan
+
+ADDRESSES = json.loads((Path(__file__).parents[2] / "test-addresses.json").read_text())
 
 
 class Connect(unittest.TestCase):
@@ -16,26 +19,41 @@ class Connect(unittest.TestCase):
             tongguan.connect("http://127.0.0.1:7070/").close()
         address, options = channel.call_args.args
         settings = dict(options)
-        self.assertEqual(address, "127.0.0.1:7070")
+        self.assertEqual(address, "dns:///127.0.0.1:7070")
         self.assertLessEqual(settings["grpc.keepalive_time_ms"] + settings["grpc.keepalive_timeout_ms"], 60_000)
         # By default, gRPC stops after two pings if a call sends no data.
         self.assertEqual(settings["grpc.http2.max_pings_without_data"], 0)
 
-    def test_https_and_grpcs_use_tls_in_any_case(self) -> None:
-        for scheme in ("https", "HTTPS", "grpcs", "GrpcS"):
-            with mock.patch("grpc.secure_channel") as channel:
-                client = tongguan.connect(f"{scheme}://127.0.0.1:7070")
+    def test_uses_tls_unless_the_address_is_loopback_or_says_http(self) -> None:
+        for address, url in ADDRESSES["urls"].items():
+            scheme, _, server = url.partition("://")
+            with mock.patch("grpc.secure_channel") as secure, mock.patch("grpc.insecure_channel") as insecure:
+                client = tongguan.connect(address)
 
-            self.assertEqual(channel.call_args.args[0], "127.0.0.1:7070")
-            self.assertEqual(client.url, "https://127.0.0.1:7070")
+            used, unused = (secure, insecure) if scheme == "https" else (insecure, secure)
+            self.assertEqual(client.url, url, address)
+            self.assertEqual(used.call_args.args[0], f"dns:///{server}", address)
+            unused.assert_not_called()
 
-    def test_only_an_unknown_scheme_warns_of_plaintext(self) -> None:
-        for prefix, expected in [("", 0), ("HTTP://", 0), ("grpc://", 0), ("htps://", 1)]:
-            with mock.patch("grpc.insecure_channel") as channel, warnings.catch_warnings(record=True) as caught:
-                warnings.simplefilter("always")
-                tongguan.connect(f"{prefix}127.0.0.1:7070")
+    def test_credentials_turn_tls_on_for_calls_and_workbooks(self) -> None:
+        credentials = grpc.ssl_channel_credentials()
+        for address in ("localhost:7070", "http://localhost:7070"):
+            with mock.patch("grpc.secure_channel") as secure:
+                client = tongguan.connect(address, credentials=credentials)
 
-            self.assertEqual((channel.call_count, len(caught)), (1, expected), prefix)
+            self.assertIs(secure.call_args.args[1], credentials)
+            self.assertEqual(client.url, "https://localhost:7070")
+
+    def test_unknown_scheme_is_refused_by_its_name(self) -> None:
+        for address in ADDRESSES["unknownSchemes"]:
+            scheme = address.partition(":")[0]
+            with self.subTest(address), self.assertRaisesRegex(ValueError, f"unknown scheme {scheme}://"):
+                tongguan.connect(address)
+
+    def test_malformed_address_is_refused_and_not_repeated(self) -> None:
+        for address in ADDRESSES["malformed"]:
+            with self.subTest(address), self.assertRaisesRegex(ValueError, "^(?!.*secret).*not a host with a port"):
+                tongguan.connect(address)
 
     def test_error_can_be_sent_to_another_process(self) -> None:
         call = mock.Mock(code=lambda: grpc.StatusCode.NOT_FOUND, details=lambda: "no car", trailing_metadata=tuple)

@@ -16,6 +16,7 @@ import { InspectionIntake } from "../generated/tongguan/inspection/v1/inspection
 import { InspectionPapers } from "../generated/tongguan/inspection/v1/papers_pb.js";
 import { MaintenanceLookup } from "../generated/tongguan/maintenance/v1/maintenance_pb.js";
 import { VehicleRegistry } from "../generated/tongguan/registry/v1/registry_pb.js";
+import { toBaseUrl } from "./address.js";
 import { type CatalogueOptions, type CheckedList, checkList, type Costs, type ListOptions, uploadModelCatalogue } from "./lists.js";
 import { attachScan, type Outlet } from "./papers.js";
 import { type Refusal, refusal, type Violation } from "./refusal.js";
@@ -56,20 +57,15 @@ export interface Options {
   readonly timeoutMs?: number;
 }
 
-/** Reads `grpc` as `http`, and `grpcs` as `https`. */
-function toHttpUrl(address: string): string {
-  const url = address.replace(/^grpc(s?):\/\//i, "http$1://");
-  if (!/^https?:/i.test(url)) process.emitWarning("The address of Tongguan must begin with http://, https://, grpc:// or grpcs://.");
-  return url;
-}
-
 /**
- * Returns the clients of the server at `address`: "http://127.0.0.1:7070" or "https://…". `token` is the output of `tongguan token`;
- * without one only public methods can be called. With `http:` the connection is not encrypted, and the token can be read: use that
- * only on loopback or behind your own proxy. The client connects at the first call.
+ * Returns the clients of the server at `address`: "http://127.0.0.1:7070", "https://…", or "host:port" alone. The connection uses TLS
+ * unless the host is loopback or the address says "http://", with which others on the network can read the token. "https://" asks for
+ * TLS on loopback too. An unknown scheme or a malformed address throws a TypeError.
+ *
+ * `token` is the output of `tongguan token`; without one only public methods can be called. The client connects at the first call.
  */
 export function connect(address: string, token?: string, options: Options = {}): Connected {
-  const baseUrl = toHttpUrl(address);
+  const baseUrl = toBaseUrl(address);
   const bearer: Interceptor = (next) => (request) => {
     if (token !== undefined) request.header.set("authorization", `Bearer ${token.trim()}`);
     return next(request);

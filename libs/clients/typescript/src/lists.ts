@@ -132,7 +132,7 @@ export async function checkList(connection: Connection, file: Uint8Array, option
         ? readiness.readReadinessResults({ job: job.name, short: true })
         : readiness.priceReadinessResults({ job: job.name, costs }),
     async workbook(costs?: Costs): Promise<Uint8Array> {
-      const url = `${baseUrl.replace(/\/+$/, "")}/v1/${job.name}`;
+      const url = `${baseUrl}/v1/${job.name}`;
       const headers = { authorization: `Bearer ${token?.trim() ?? ""}` };
       const response = await (costs === undefined
         ? fetch(`${url}/results.xlsx`, { headers })

@@ -10,10 +10,9 @@ Example:
 
 from __future__ import annotations
 
-import warnings
-
 import grpc
 
+from tongguan._address import to_base_url
 from tongguan._calls import Calls
 from tongguan.clearance.v1 import clearance_pb2_grpc, papers_pb2_grpc, trade_pb2_grpc
 from tongguan.destinations.v1 import destinations_pb2_grpc
@@ -49,8 +48,6 @@ _OPTIONS = [
     ("grpc.initial_reconnect_backoff_ms", 100),
     ("grpc.max_reconnect_backoff_ms", 1_000),
 ]
-_TLS_SCHEMES = ("https", "grpcs")
-_PLAINTEXT_SCHEMES = ("", "http", "grpc")
 
 
 class Client:
@@ -94,23 +91,22 @@ def connect(
 ) -> Client:
     """Returns a client of the server at `address`: "http://127.0.0.1:7070", "https://…", or "host:port" alone.
 
-    `token` is the output of `tongguan token`; without one only public methods can be called. With "https" or "grpcs"
-    the system's certificate authorities are trusted; pass `credentials` from `grpc.ssl_channel_credentials` for other
-    authorities or a client certificate. Without one of these the connection is not encrypted, and the token can be
-    read: use that only on loopback or behind your own proxy. `timeout` is the default deadline of a call in seconds;
-    streams have none. The client connects at the first call.
-    """
-    scheme, _, target = address.strip().rpartition("://")
-    if credentials is None and scheme.lower() in _TLS_SCHEMES:
-        credentials = grpc.ssl_channel_credentials()
-    elif credentials is None and scheme.lower() not in _PLAINTEXT_SCHEMES:
-        message = f"the scheme {scheme!r} is unknown, so the token is sent without encryption; use https:// for TLS"
-        warnings.warn(message, stacklevel=2)
+    The connection uses TLS unless the host is loopback or the address says "http://", with which others on the network
+    can read the token. "https://" and `credentials` ask for TLS on loopback too. The system's certificate authorities
+    are trusted; pass `credentials` from `grpc.ssl_channel_credentials` for other authorities or a client certificate.
 
-    target = target.rstrip("/")
-    if credentials is None:
-        channel = grpc.insecure_channel(target, _OPTIONS)
+    `token` is the output of `tongguan token`; without one only public methods can be called. `timeout` is the default
+    deadline of a call in seconds; streams have none. The client connects at the first call.
+
+    Raises ValueError for an unknown scheme or a malformed address.
+    """
+    url = to_base_url(address, force_tls=credentials is not None)
+    scheme, _, server = url.partition("://")
+
+    # Without a resolver's name, gRPC would take a host such as "unix" for one.
+    target = f"dns:///{server}"
+    if scheme == "https":
+        channel = grpc.secure_channel(target, credentials or grpc.ssl_channel_credentials(), _OPTIONS)
     else:
-        channel = grpc.secure_channel(target, credentials, _OPTIONS)
-    url = f"{'http' if credentials is None else 'https'}://{target}"
+        channel = grpc.insecure_channel(target, _OPTIONS)
     return Client(grpc.intercept_channel(channel, Calls(token, timeout)), url, token)
