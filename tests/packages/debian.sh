@@ -113,9 +113,21 @@ follow_page() { # the commands of the page after `As root:`, with the package wh
         grep '"maker":"[^"]*Volkswagen' "$work/answer"
 }
 
-private() { # the service has a user of its own, and nobody else reads its data
+private() { # the service has a user of its own, and nobody else reads its data or their backups
     [[ $(inside bash -c 'stat -c %U /proc/$(systemctl show -P MainPID tongguan)') == tongguan ]] &&
-        [[ $(inside stat -c '%U %a' /var/lib/tongguan) == 'tongguan 700' ]] && inside systemctl is-enabled tongguan
+        [[ $(inside stat -c '%U %a' /var/lib/tongguan) == 'tongguan 700' ]] &&
+        [[ $(inside stat -c '%U %a' /var/lib/tongguan-backups) == 'tongguan 700' ]] && inside systemctl is-enabled tongguan
+}
+
+has_backup() { [[ -n $(inside find /var/lib/tongguan-backups -name issuer.p8) ]]; }
+
+backs_up_beside_the_data() {
+    local tries
+    for ((tries = 0; tries < 120; tries++)); do
+        has_backup && break
+        sleep 1
+    done
+    has_backup && ! inside test -e /var/lib/tongguan/backups
 }
 
 restart() { # the token of before still counts
@@ -124,7 +136,8 @@ restart() { # the token of before still counts
 }
 
 purge() {
-    inside apt-get purge -y tongguan && ! inside systemctl is-active tongguan && ! inside test -e /usr/bin/tongguan && inside test -d /var/lib/tongguan
+    inside apt-get purge -y tongguan && ! inside systemctl is-active tongguan && ! inside test -e /usr/bin/tongguan &&
+        inside test -d /var/lib/tongguan && has_backup
 }
 
 check 'tools: installed' install_tools || finish
@@ -134,5 +147,6 @@ check 'system: starts' boot || finish
 check 'package: installs and answers as its page says' follow_page || finish
 check 'service: a user of its own, private data, enabled' private
 check 'service: restarts with the same keys' restart
-check 'package: leaves the data when it is purged' purge
+check 'service: backs up beside its data' backs_up_beside_the_data
+check 'package: leaves the data and the backups when it is purged' purge
 finish
