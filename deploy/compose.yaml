@@ -1,6 +1,5 @@
 # Six services as six processes, with everything around them, on one machine. docs/operation/deployment.md says how to run it.
 #
-#   echo "TONGGUAN_DB_PASSWORD=$(openssl rand -hex 16)" >deploy/.env  # once: the databases keep the first one
 #   docker compose -f deploy/compose.yaml up --build --detach --wait
 #   docker compose -f deploy/compose.yaml exec gateway tongguan token --role exporter --tenant acme --organisation 91310000MA1FL0AB1X
 #
@@ -54,6 +53,7 @@ x-settings: &settings
   TONGGUAN_TELEMETRY__SAMPLE: "0.1"
   # Each service has a volume of its own at /data, with its own keys.
   TONGGUAN_DATA__FOLDER: /data
+  PGPASSFILE: /login/pgpass
   TONGGUAN_PEERS__AUTHORITIES: /tls/ca.crt
   TONGGUAN_PEERS__CERTIFICATE: /tls/tls.crt
   TONGGUAN_PEERS__KEY: /tls/tls.key
@@ -71,15 +71,39 @@ x-inner: &inner
   TONGGUAN_SERVER__TLS__KEY: /tls/tls.key
   TONGGUAN_SERVER__TLS__CLIENT_AUTHORITIES: /tls/ca.crt
 
+# PostgreSQL has no TLS here: it listens only on the network of these containers.
 x-databases: &databases
-  TONGGUAN_REGISTRY__DATABASE__URL: "postgres://registry:${TONGGUAN_DB_PASSWORD:?see the head of this file}@postgres/registry"
-  TONGGUAN_INSPECTION__DATABASE__URL: "postgres://inspection:${TONGGUAN_DB_PASSWORD}@postgres/inspection"
-  TONGGUAN_MAINTENANCE__DATABASE__URL: "postgres://maintenance:${TONGGUAN_DB_PASSWORD}@postgres/maintenance"
-  TONGGUAN_DESTINATIONS__DATABASE__URL: "postgres://destinations:${TONGGUAN_DB_PASSWORD}@postgres/destinations"
-  TONGGUAN_CLEARANCE__DATABASE__URL: "postgres://clearance:${TONGGUAN_DB_PASSWORD}@postgres/clearance"
-  TONGGUAN_GATEWAY__DATABASE__URL: "postgres://gateway:${TONGGUAN_DB_PASSWORD}@postgres/gateway"
+  PGPASSFILE: /login/pgpass
+  TONGGUAN_REGISTRY__DATABASE__URL: "postgres://registry@postgres/registry?sslmode=disable"
+  TONGGUAN_INSPECTION__DATABASE__URL: "postgres://inspection@postgres/inspection?sslmode=disable"
+  TONGGUAN_MAINTENANCE__DATABASE__URL: "postgres://maintenance@postgres/maintenance?sslmode=disable"
+  TONGGUAN_DESTINATIONS__DATABASE__URL: "postgres://destinations@postgres/destinations?sslmode=disable"
+  TONGGUAN_CLEARANCE__DATABASE__URL: "postgres://clearance@postgres/clearance?sslmode=disable"
+  TONGGUAN_GATEWAY__DATABASE__URL: "postgres://gateway@postgres/gateway?sslmode=disable"
 
 services:
+  # A database and a password for each service. To renew the passwords: docs/operation/security.md
+  logins:
+    image: postgres:17
+    entrypoint: [sh, /setup/logins.sh, /logins]
+    network_mode: none
+    read_only: true
+    cap_drop: [ALL]
+    cap_add: [CHOWN, DAC_OVERRIDE]  # the files belong to the program's user
+    security_opt: ["no-new-privileges:true"]
+    volumes:
+      - ./postgres:/setup:ro
+      - postgres-socket:/var/run/postgresql
+      - login-registry:/logins/registry
+      - login-inspection:/logins/inspection
+      - login-maintenance:/logins/maintenance
+      - login-destinations:/logins/destinations
+      - login-clearance:/logins/clearance
+      - login-gateway:/logins/gateway
+      - login-all:/logins/all
+    depends_on:
+      postgres: {condition: service_healthy}
+
   # The schemas of all six databases, before any service starts.
   migrate:
     <<: *role
@@ -87,8 +111,9 @@ services:
     restart: "no"
     healthcheck: {disable: true}
     environment: *databases
+    volumes: [login-all:/login:ro]
     depends_on:
-      postgres: {condition: service_healthy}
+      logins: {condition: service_completed_successfully}
 
   # A certificate for each service, made at the first start. To renew them: docker compose run --rm certificates renew
   certificates:
@@ -133,40 +158,40 @@ services:
     command: [serve, registry]
     environment:
       <<: *inner
-      TONGGUAN_REGISTRY__DATABASE__URL: "postgres://registry:${TONGGUAN_DB_PASSWORD}@postgres/registry"
-    volumes: [identity-registry:/keys:ro, tls-registry:/tls:ro, registry:/data]
+      TONGGUAN_REGISTRY__DATABASE__URL: "postgres://registry@postgres/registry?sslmode=disable"
+    volumes: [identity-registry:/keys:ro, login-registry:/login:ro, tls-registry:/tls:ro, registry:/data]
 
   inspection:
     <<: *role
     command: [serve, inspection]
     environment:
       <<: *inner
-      TONGGUAN_INSPECTION__DATABASE__URL: "postgres://inspection:${TONGGUAN_DB_PASSWORD}@postgres/inspection"
-    volumes: [identity-inspection:/keys:ro, tls-inspection:/tls:ro, evidence:/data]
+      TONGGUAN_INSPECTION__DATABASE__URL: "postgres://inspection@postgres/inspection?sslmode=disable"
+    volumes: [identity-inspection:/keys:ro, login-inspection:/login:ro, tls-inspection:/tls:ro, evidence:/data]
 
   maintenance:
     <<: *role
     command: [serve, maintenance]
     environment:
       <<: *inner
-      TONGGUAN_MAINTENANCE__DATABASE__URL: "postgres://maintenance:${TONGGUAN_DB_PASSWORD}@postgres/maintenance"
-    volumes: [identity-maintenance:/keys:ro, tls-maintenance:/tls:ro, maintenance:/data]
+      TONGGUAN_MAINTENANCE__DATABASE__URL: "postgres://maintenance@postgres/maintenance?sslmode=disable"
+    volumes: [identity-maintenance:/keys:ro, login-maintenance:/login:ro, tls-maintenance:/tls:ro, maintenance:/data]
 
   destinations:
     <<: *role
     command: [serve, destinations]
     environment:
       <<: *inner
-      TONGGUAN_DESTINATIONS__DATABASE__URL: "postgres://destinations:${TONGGUAN_DB_PASSWORD}@postgres/destinations"
-    volumes: [identity-destinations:/keys:ro, tls-destinations:/tls:ro]
+      TONGGUAN_DESTINATIONS__DATABASE__URL: "postgres://destinations@postgres/destinations?sslmode=disable"
+    volumes: [identity-destinations:/keys:ro, login-destinations:/login:ro, tls-destinations:/tls:ro]
 
   clearance:
     <<: *role
     command: [serve, clearance]
     environment:
       <<: *inner
-      TONGGUAN_CLEARANCE__DATABASE__URL: "postgres://clearance:${TONGGUAN_DB_PASSWORD}@postgres/clearance"
-    volumes: [identity-clearance:/keys:ro, tls-clearance:/tls:ro, clearance:/data]
+      TONGGUAN_CLEARANCE__DATABASE__URL: "postgres://clearance@postgres/clearance?sslmode=disable"
+    volumes: [identity-clearance:/keys:ro, login-clearance:/login:ro, tls-clearance:/tls:ro, clearance:/data]
 
   # Speaks plaintext to a proxy or this machine; public.yaml gives it a certificate for the outside.
   gateway:
@@ -175,10 +200,10 @@ services:
     environment:
       <<: *settings
       TONGGUAN_ACCESS__ISSUER_KEY: /keys/issuer.p8
-      TONGGUAN_GATEWAY__DATABASE__URL: "postgres://gateway:${TONGGUAN_DB_PASSWORD}@postgres/gateway"
+      TONGGUAN_GATEWAY__DATABASE__URL: "postgres://gateway@postgres/gateway?sslmode=disable"
       TONGGUAN_GATEWAY__SERVICE__NATS__SERVERS: nats://nats:4222
       TMPDIR: /data  # long workbooks need a disk
-    volumes: [keys:/keys, tls-gateway:/tls:ro, gateway:/data]
+    volumes: [keys:/keys, login-gateway:/login:ro, tls-gateway:/tls:ro, gateway:/data]
     ports: ["127.0.0.1:${TONGGUAN_PORT:-7070}:7070"]
 
   # Pages for people, in front of the gateway; they need no database. Settings for a public address: docs/operation/console.md.
@@ -214,6 +239,7 @@ services:
       TONGGUAN_GATEWAY__SERVICE__WEBHOOK_KEY_FILE: /gateway/gateway-webhooks.key
     volumes:
       - keys:/keys
+      - login-all:/login:ro
       - registry:/registry
       - evidence:/inspection
       - maintenance:/maintenance
@@ -221,20 +247,20 @@ services:
       - gateway:/gateway
       - "${TONGGUAN_BACKUPS:-./backups}:/backups"
     depends_on:
-      postgres: {condition: service_healthy}
+      logins: {condition: service_completed_successfully}
 
   postgres:
     image: postgres:17
     restart: unless-stopped
     environment:
-      POSTGRES_PASSWORD: "${TONGGUAN_DB_PASSWORD}"
-      TONGGUAN_DB_PASSWORD: "${TONGGUAN_DB_PASSWORD}"
+      # The image demands a first password for the superuser. Nobody learns this random one, and `logins` removes it.
+      POSTGRES_PASSWORD_FILE: /proc/sys/kernel/random/uuid
     volumes:
       - postgres:/var/lib/postgresql/data
-      - ./postgres/init.sql:/docker-entrypoint-initdb.d/init.sql:ro
+      - postgres-socket:/var/run/postgresql  # whoever mounts it is the superuser
     healthcheck:
-      # By address, because the server listens only on its socket while the databases are created.
-      test: [CMD-SHELL, "pg_isready -h 127.0.0.1 -U postgres -d gateway"]
+      # By address, because the image's first start runs a temporary server on the socket.
+      test: [CMD-SHELL, "pg_isready -h 127.0.0.1 -U postgres"]
       interval: 2s
       timeout: 2s
       retries: 30
@@ -302,7 +328,15 @@ volumes:
   tls-destinations: {}
   tls-clearance: {}
   tls-gateway: {}
+  login-registry: {}
+  login-inspection: {}
+  login-maintenance: {}
+  login-destinations: {}
+  login-clearance: {}
+  login-gateway: {}
+  login-all: {}
   postgres: {}
+  postgres-socket: {}
   nats: {}
   prometheus: {}
   jaeger: {}

@@ -9,7 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 readonly CHART=../helm/tongguan
 readonly NOTICE='# Made by deploy/kubernetes/render.sh from the Helm chart. Do not edit.'
 # `kubectl apply` knows no hooks, and must keep working on installations of earlier releases.
-readonly OVERLAY_VALUES=migration.hook=false,identities=false,gatewayServiceType=Headless
+readonly OVERLAY_VALUES=migration.hook=false,gatewayServiceType=Headless
 
 mode=${1:-write}
 

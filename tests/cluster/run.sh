@@ -132,11 +132,13 @@ start_patroni() {
 }
 
 create_databases() {
-    local primary
+    local primary role passwords=()
+    for role in "${ROLES[@]}"; do passwords+=("TONGGUAN_DB_PASSWORD_${role^^}=$password-$role"); done
     primary=$(on bridge python3 "$here/faults.py" primary) &&
-        PGPASSWORD=$password TONGGUAN_DB_PASSWORD=$password on bridge \
-            psql -q -h "$primary" -U postgres -d postgres -f deploy/postgres/init.sql
+        PGPASSWORD=$password on bridge env "${passwords[@]}" psql -q -h "$primary" -U postgres -d postgres -f deploy/postgres/init.sql
 }
+
+database_url() { echo "postgres://$1:$password-$1@$2/$1?sslmode=disable"; } # role, hosts; this cluster has no TLS
 
 finds_primary() { # HAProxy sends connections to each server in turn until its first check: three must all meet the primary
     local _
@@ -158,7 +160,7 @@ is_served() { # host and role
 serve() { # host, address of the database, then roles; one after the other
     local role address=$NET.${HOSTS[$1]}
     for role in "${@:3}"; do
-        (cd "$work/suite" && on "$1" env "TONGGUAN_${role^^}__DATABASE__URL=postgres://$role:$password@$2/$role" "${peers[@]}" \
+        (cd "$work/suite" && on "$1" env "TONGGUAN_${role^^}__DATABASE__URL=$(database_url "$role" "$2")" "${peers[@]}" \
             TONGGUAN_SERVER__LISTEN="$address:${port[$role]}" TONGGUAN_ADMIN__LISTEN="$address:$((port[$role] + 1000))" \
             "$work/tongguan" serve "$role") >"$work/$1-$role.log" 2>&1 &
         until_true 60 is_served "$1" "$role" || return 1
@@ -170,7 +172,7 @@ start_suite() {
     for role in "${ROLES[@]}"; do
         port[$role]=$((7070 + ${#port[@]}))
         peers+=("TONGGUAN_${role^^}__ADDRESS=http://$NET.${HOSTS[near]}:${port[$role]}")
-        urls+=("TONGGUAN_${role^^}__DATABASE__URL=postgres://$role:$password@$DATABASES/$role")
+        urls+=("TONGGUAN_${role^^}__DATABASE__URL=$(database_url "$role" "$DATABASES")")
     done
     (cd "$work/suite" && on near env "${urls[@]}" "$work/tongguan" migrate) >"$work/migrate.log" 2>&1 || return 1
     serve near "$DATABASES" "${ROLES[@]}" || return 1
@@ -180,7 +182,7 @@ start_suite() {
 
 through_pooler() { # mode of PgBouncer, then a command of the program for the registry's database
     local url=postgres://registry@$NET.${HOSTS[far]}:6432/registry?sslmode=disable code
-    sed "s|@ADDRESS@|$NET.${HOSTS[far]}|g; s|@PASSWORD@|$password|; s|@MODE@|$1|; s|@FOLDER@|$work/pooler|" \
+    sed "s|@ADDRESS@|$NET.${HOSTS[far]}|g; s|@PASSWORD@|$password-registry|; s|@MODE@|$1|; s|@FOLDER@|$work/pooler|" \
         "$here/pgbouncer.ini" >"$work/pgbouncer.ini"
     install -d -o postgres "$work/pooler"
     unprivileged far pgbouncer -q "$work/pgbouncer.ini" >"$work/pgbouncer.log" 2>&1 &

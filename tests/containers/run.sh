@@ -138,7 +138,7 @@ images() {
 compose() ( # installation, then a command of compose
     local project=$1
     shift
-    export TONGGUAN_DB_PASSWORD=$password TONGGUAN_COLLECTOR='' TONGGUAN_BACKUPS=$work/backups TONGGUAN_PORT=${port[$project]}
+    export TONGGUAN_COLLECTOR='' TONGGUAN_BACKUPS=$work/backups TONGGUAN_PORT=${port[$project]}
     "$CACHE/podman-compose-$PODMAN_COMPOSE/bin/podman-compose" --in-pod false --project-name "$project" "${files[@]}" --profile backup "$@"
 )
 
@@ -157,7 +157,24 @@ healthy() { # installation, then services: runs their health checks, which is sy
     done
 }
 
-database() { up "$1" postgres nats && healthy "$1" postgres; }
+logins() { compose "$1" run --rm --no-deps -T logins "${@:2}"; } # installation, then the arguments of logins.sh
+
+database() { up "$1" postgres nats && healthy "$1" postgres && logins "$1"; }
+
+read_password_file() { cat "$(podman volume inspect --format '{{.Mountpoint}}' "one_login-$1")/pgpass"; } # role, or `all`
+
+admitted_logins() { # password: the logins that it opens from another container
+    # shellcheck disable=SC2016 # the inner shell expands them
+    podman run --rm --network one_default --env PGPASSWORD="$1" --entrypoint sh docker.io/library/postgres:17 -c \
+        'for login; do psql -XAtw -h postgres -U "$login" -d postgres -c "select current_user" 2>/dev/null; done' sh postgres "${ROLES[@]}"
+}
+
+passwords_are_separate() {
+    local role
+    for role in "${ROLES[@]}"; do
+        [[ $(admitted_logins "$(read_password_file "$role" | cut -d : -f 5)") == "$role" ]] || { echo "the password of $role"; return 1; }
+    done
+}
 
 identities() { # installation
     local service
@@ -218,7 +235,7 @@ over_tls() ( # installation and tag of the backup image, then its command; with 
     local role overlay=$work/deploy/tls-$2.yaml
     printf 'services:\n  backup:\n    image: "tongguan:%s"\n    environment:\n' "$2" >"$overlay"
     for role in "${ROLES[@]}"; do
-        echo "      TONGGUAN_${role^^}__DATABASE__URL: postgres://$role:$password@postgres/$role?sslmode=verify-full&sslrootcert=system"
+        echo "      TONGGUAN_${role^^}__DATABASE__URL: postgres://$role@postgres/$role?sslmode=verify-full&sslrootcert=system"
     done >>"$overlay"
     files+=(--file "$overlay")
     compose "$1" run --rm --no-deps -T backup "${@:3}"
@@ -298,10 +315,19 @@ rotate_token_key() {
     compose one restart "${ROLES[@]}" && healthy one "${ROLES[@]}" && sleep 8
 }
 
-rotate_database_password() {
-    password=$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')
-    podman exec --env TONGGUAN_DB_PASSWORD="$password" one_postgres_1 psql -q -U postgres -f /docker-entrypoint-initdb.d/init.sql &&
-        up one "${ROLES[@]}" && healthy one "${ROLES[@]}" && sleep 8
+rotate_database_passwords() { # as docs/operation/security.md does
+    local old
+    old=$(read_password_file registry | cut -d : -f 5)
+    logins one renew && compose one restart "${ROLES[@]}" && healthy one "${ROLES[@]}" && sleep 8 && [[ -z $(admitted_logins "$old") ]]
+}
+
+separate_shared_password() { # as on a volume of 0.7.0: all logins have one password, and no service has a password file
+    local login
+    for login in postgres "${ROLES[@]}"; do
+        podman exec one_postgres_1 psql -q -U postgres -c "alter role $login password 'shared'" || return 1
+    done
+    compose one run --rm --no-deps -T --entrypoint sh logins -c 'rm /logins/*/pgpass' && [[ $(admitted_logins shared | wc -l) == 7 ]] &&
+        logins one && up one "${ROLES[@]}" && healthy one "${ROLES[@]}" && sleep 8 && [[ -z $(admitted_logins shared) ]] && passwords_are_separate
 }
 
 photos_image() {
@@ -338,7 +364,6 @@ publish() { # the gateway with a certificate for the outside
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 
 [[ $EUID -eq 0 ]] || { echo 'needs root' >&2; exit 2; }
-password=$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')
 declare -A port=([one]=$(free_port) [two]=$(free_port))
 while [ "${port[one]}" = "${port[two]}" ]; do port[two]=$(free_port); done
 install -d -m 700 -o 65532 "$work/backups"
@@ -347,6 +372,7 @@ check 'install what is missing' set_up || finish
 check 'make the images' images || finish
 podman run --rm --network none localhost/tools true 2>"$work/log" || { cat "$work/log"; echo 'this machine starts no containers'; exit 1; }
 check 'start PostgreSQL and NATS' database one || finish
+check "a role's password opens only its own login" passwords_are_separate
 check 'start six roles' serve one || finish
 check 'clear a car' car one sandbox-one || finish
 check 'stop a role and start it again: its calls fail meanwhile, and no others' restart registry
@@ -360,7 +386,8 @@ if [[ $form == --long ]]; then
     check 'rotate the keys that encrypt owners, webhook secrets and raw records' rotate_encryption_keys
     check 'rotate the key that signs certificates' rotate_issuer_key
     check 'rotate the key that signs tokens' rotate_token_key
-    check 'rotate the password of the databases' rotate_database_password
+    check 'replace a password that all logins share' separate_shared_password
+    check 'rotate the passwords of the databases' rotate_database_passwords
     check 'clear a car with the new keys' car one sandbox-three
     check 'make the image for photographs' photos_image && check 'read a VIN plate from PNG and HEIC' read_plate
     check 'give the gateway a certificate for the outside' publish

@@ -72,18 +72,18 @@ expect_that 'a minor version would undo patches of PostgreSQL' "$(grep -cE 'imag
 expect_that 'a recovery leaves deployments' "$(grep -c '^kind: Deployment' "$folder/chart-recovery.yaml")" -eq 0
 expect_that 'no pod records the return to a snapshot' "$(grep -c 'name: tongguan-restore' "$folder/chart-recovery.yaml")" -eq 1
 expect_that 'no job binds the volume of backups' "$(grep -c 'name: tongguan-bind-backups' "$folder/chart-production.yaml")" -eq 1
-expect_that 'production lacks a rule for signing in' "$(grep -c '__SIGN_IN__' "$folder/chart-production.yaml")" -eq 3
 expect_that 'no policy admits the load balancer' "$(grep -c 'gateway-name: tongguan' "$folder/chart-production.yaml")" -eq 1
 expect_that 'a patch restarts the primary' "$(grep -cE '^  (primaryUpdateMethod: switchover|smartShutdownTimeout: [0-9])$' "$folder/chart-production.yaml")" -eq 2
 expect_that 'the nightly copies are not made at 02:00 in China' "$(grep -cE '^  (timeZone: "Asia/Shanghai"|schedule: "0 0 18 )' "$folder/chart-production.yaml")" -eq 2
 expect_that "a user's own schedule moves to another zone" "$(render --set 'backup.enabled=true,backup.schedule=0 18 * * *' | grep -c timeZone)" -eq 0
 
 cp -r deploy/kubernetes "$folder/"
-render_own_overlay small '../../identities, ../../mtls'
-render_own_overlay production '../../identities, ../../public'
+render_own_overlay small ../../mtls
+render_own_overlay production ../../public
 
 expect_refusal roles.registry.enabled=false 'inspection needs registry'
 expect_refusal roles.registry.replica=3 replica
+expect_refusal identities=false identities
 expect_refusal database.mode=mysql mode
 expect_refusal secrets.create=true 'tongguan secrets'
 

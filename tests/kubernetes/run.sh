@@ -102,6 +102,12 @@ answers_everywhere() { # name servers may still know only the addresses from bef
 
 no_pod_is_stopping() { [[ -z $(kube get pods -o jsonpath='{.items[*].metadata.deletionTimestamp}') ]]; }
 
+only_the_gateway_has_the_token_key() {
+    local secrets
+    secrets=$(kube get pods -l 'app.kubernetes.io/component!=gateway' -o jsonpath='{.items[*].spec.volumes[*].secret.secretName}')
+    [[ $secrets == *tongguan-identity-* && $secrets != *tongguan-keys* ]]
+}
+
 start_load() { # calls that may fail
     rm -f stop
     python3 "$here/load.py" "$(gateway_url)" "$(exporter_token)" stop "$1" >load.log &
@@ -128,7 +134,7 @@ step_trial() {
     for role in registry inspection maintenance destinations clearance gateway; do
         kube exec "deploy/tongguan-$role" -- tongguan doctor "$role"
     done
-    [[ $(kube get pods -o jsonpath='{.items[*].spec.volumes[*].secret.secretName}' | grep -o tongguan-keys | wc -l) == 1 ]]
+    only_the_gateway_has_the_token_key
 
     # A pod of another namespace reaches the gateway, and no other role.
     reaches default probe tongguan-gateway.tongguan 7070
@@ -258,7 +264,7 @@ step_fixed_values() {
         if upgrade --set "$value"; then return 1; fi
     done
 
-    manual Upgrade 3
+    manual Upgrade 2
     upgrade --set gatewayServiceType=Headless,database.single.size=6Gi
     [[ $(kube get service tongguan-gateway -o jsonpath='{.spec.clusterIP}') == None ]]
     within 60 answers_everywhere "http://$(pod_addresses gateway | cut -d ' ' -f 1):7070"
@@ -303,7 +309,6 @@ step_install() {
     start_own_postgres
     manual Secrets
     cat >my-values.yaml <<'END'
-identities: false
 defaults: {replicas: 1, resources: {requests: {cpu: 50m}}}
 tls: {gateway: false}
 backup: {enabled: true}
@@ -324,7 +329,7 @@ step_upgrade() {
         note 'LEFT OUT: the migration from an earlier release, and its pods beside the new ones; TONGGUAN_TEST_OLD names no program'
     fi
 
-    manual Upgrade 2
+    only_the_gateway_has_the_token_key
     [[ $(count_cases acme) == 1 ]]
     certify sandbox-upgraded
     kube exec deploy/tongguan-clearance -- tongguan log fsck
@@ -350,7 +355,7 @@ END
 
 step_snapshot() {
     imitate_cloudnative_pg
-    upgrade --set 'strictSignIn=true,database.mode=cloudNativePG,backup.enabled=false,networkPolicy.egressPorts={5432}'
+    upgrade --set 'database.mode=cloudNativePG,backup.enabled=false,networkPolicy.egressPorts={5432}'
     kube patch cluster tongguan --type merge -p '{"spec": {"imageName": "mirror.example/postgresql:17.7"}}'
     start_autoscalers
     [[ $(kube get cluster tongguan -o jsonpath='{.spec.imageName}') == *:17.7 ]]
@@ -367,7 +372,6 @@ step_snapshot() {
     manual 'Start from a snapshot' 3
     certify sandbox-snapshot
     kube exec deploy/tongguan-clearance -- tongguan log fsck
-    curl -fsS "$(gateway_url)/v1/signInPolicy" | grep '"strictPasswords":true,"idleMinutes":60,"strictHttps":true'
 }
 
 step_overlay() { # on the secrets and the databases of the step before
@@ -380,6 +384,7 @@ step_overlay() { # on the secrets and the databases of the step before
     url=http://$(pod_addresses gateway):7070
     within 60 answers_everywhere "$url"
     certify sandbox-overlay "$url"
+    only_the_gateway_has_the_token_key
 }
 
 for step in "$@"; do

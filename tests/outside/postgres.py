@@ -10,11 +10,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from installation import REPOSITORY, free_port, running, wait_for
+from installation import REPOSITORY, ROLES, free_port, running, wait_for
 
 PASSWORD = "made-up-password"
 # PostgreSQL and PgBouncer refuse to run as root.
 UNPRIVILEGED: dict[str, Any] = {"user": "nobody"} if os.geteuid() == 0 else {}
+
+
+def password_of(user: str) -> str:
+    return f"{PASSWORD}-{user}"
 
 
 def program(name: str) -> Path:
@@ -33,7 +37,7 @@ def psql(url: str, *arguments: str) -> subprocess.CompletedProcess[str]:
     environment = {name: value for name, value in os.environ.items() if not name.startswith("PG")}
     return subprocess.run(
         [program("psql"), "--no-psqlrc", url, *arguments],
-        env=environment | {"TONGGUAN_DB_PASSWORD": PASSWORD},
+        env=environment | {f"TONGGUAN_DB_PASSWORD_{role.upper()}": password_of(role) for role in ROLES},
         capture_output=True,
         text=True,
     )
@@ -45,7 +49,7 @@ class Postgres:
     folder: Path
 
     def url(self, user: str, database: str | None = None) -> str:
-        return f"postgres://{user}:{PASSWORD}@127.0.0.1:{self.port}/{database or user}"
+        return f"postgres://{user}:{password_of(user)}@127.0.0.1:{self.port}/{database or user}"
 
     def create_databases(self, user: str = "postgres") -> None:
         result = psql(self.url(user, "postgres"), "--file", str(REPOSITORY / "deploy/postgres/init.sql"))
@@ -56,7 +60,7 @@ class Postgres:
 def running_postgres(folder: Path, *settings: str) -> Iterator[Postgres]:
     """Starts a server in a folder of `unprivileged_folder`. Its superuser is `postgres`."""
     password_file = folder / "password"
-    password_file.write_text(PASSWORD)
+    password_file.write_text(password_of("postgres"))
     password_file.chmod(0o644)
     initdb = [program("initdb"), folder / "data", "-U", "postgres", "-A", "password", "--pwfile", password_file]
     subprocess.run(

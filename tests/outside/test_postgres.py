@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from installation import REPOSITORY, ROLES, Installation, free_port, running
-from postgres import PASSWORD, UNPRIVILEGED, Postgres, psql, running_postgres, unprivileged_folder
+from postgres import PASSWORD, UNPRIVILEGED, Postgres, password_of, psql, running_postgres, unprivileged_folder
 
 
 def create_certificate(folder: Path, name: str, *extensions: str) -> None:
@@ -148,7 +148,7 @@ def documented_pgbouncer_lines() -> str:
 def through_pgbouncer(installation: Installation, server: Postgres, lines: str) -> Iterator[None]:
     port = free_port()
     with unprivileged_folder() as folder:
-        (folder / "users.txt").write_text("".join(f'"{role}" "{PASSWORD}"\n' for role in ROLES))
+        (folder / "users.txt").write_text("".join(f'"{role}" "{password_of(role)}"\n' for role in ROLES))
         (folder / "pgbouncer.ini").write_text(
             f"[databases]\n* = host=127.0.0.1 port={server.port}\n"
             f"[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {port}\nunix_socket_dir =\nauth_file = users.txt\n{lines}"
@@ -186,7 +186,7 @@ def test_transaction_mode_keeps_no_lock_of_a_migration_and_doctor_names_it(insta
 
 def test_databases_are_created_without_a_superuser(installation: Installation) -> None:
     with unprivileged_folder() as folder, running_postgres(folder) as postgres:
-        created = psql(postgres.url("postgres"), "-c", f"create role master login createdb createrole password '{PASSWORD}'")
+        created = psql(postgres.url("postgres"), "-c", f"create role master login createdb createrole password '{password_of('master')}'")
         assert created.returncode == 0, created.stderr
 
         postgres.create_databases("master")

@@ -5,7 +5,6 @@ defaults:
     limits: {memory: 1Gi}
   autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 5}
   requireZones: true
-strictSignIn: true
 database:
   mode: cloudNativePG
 evidence:

@@ -47,13 +47,6 @@ roles:
 # Variables of all services, such as TONGGUAN_CONSOLE__PUBLIC_URL. deploy/tongguan.toml lists every setting.
 settings: {}
 
-# True leaves the key that signs tokens to the gateway, and gives every other service an identity of its own.
-# Set it to false only while processes of version 0.1.0 run.
-identities: true
-
-# True turns on the gateway's rules for passwords, sessions and cookies (docs/operation/security.md). `settings` can change each of them.
-strictSignIn: false
-
 secrets:
   # True lets a job create the secrets before the installation. Otherwise run `tongguan secrets` first.
   create: false
@@ -64,6 +57,7 @@ dnsCacheSeconds: 30
 
 database:
   # external: your PostgreSQL. cloudNativePG: a cluster of three, by that operator. single: one pod without a standby, for trials.
+  # An address without `sslmode` gets verify-full, or disable with `single`, which has no TLS.
   mode: external
   external:
     # The port that the network policies open.

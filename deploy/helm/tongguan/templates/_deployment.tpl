@@ -4,7 +4,7 @@
 {{- $values := $root.Values -}}
 {{- $role := index . 1 -}}
 {{- $options := index . 2 -}}
-{{- $hasIdentity := and $values.identities (ne $role "gateway") -}}
+{{- $hasIdentity := ne $role "gateway" -}}
 {{- $hasTls := ne $values.tls.mode "none" -}}
 {{- $isPublic := and (eq $role "gateway") $values.public.enabled -}}
 apiVersion: apps/v1
@@ -62,6 +62,7 @@ spec:
             - name: TONGGUAN_TELEMETRY__INSTANCE
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             {{- include "tongguan.databaseUrl" $role | nindent 12 }}
+            {{- include "tongguan.databaseTls" $root | nindent 12 }}
             {{- if $hasIdentity }}
             - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
             {{- end }}
@@ -109,7 +110,6 @@ spec:
             - {name: public, mountPath: /public, readOnly: true}
             {{- end }}
             {{- include "tongguan.databaseMount" $root | nindent 12 }}
-      {{- /* The components of deploy/kubernetes patch the first two volumes by their position. */}}
       volumes:
         - name: data
           {{- if and (eq $role "inspection") (include "tongguan.hasEvidenceVolume" $root) }}
@@ -156,13 +156,6 @@ spec:
 {{ include "tongguan.sealingKey" (list "TONGGUAN_GATEWAY__SERVICE__WEBHOOK" "tongguan-gateway-webhooks") }}
 - name: TONGGUAN_CONSOLE__SESSION_KEY
   valueFrom: {secretKeyRef: {name: tongguan-console, key: key, optional: true}}
-{{- /* Not in the config map: during an upgrade, older pods read that too, and refuse a setting that they do not know. */}}
-{{- range $name, $value := dict "STRICT_PASSWORDS" "true" "IDLE_MINUTES" "60" "STRICT_HTTPS" "true" }}
-{{- $variable := printf "TONGGUAN_GATEWAY__SERVICE__SIGN_IN__%s" $name }}
-{{- if and $values.strictSignIn (not (hasKey $values.settings $variable)) }}
-- {name: {{ $variable }}, value: {{ quote $value }}}
-{{- end }}
-{{- end }}
 {{- if ne $values.tls.mode "none" }}
 {{- /* The gateway asks callers for tokens, not for certificates. */}}
 - {name: TONGGUAN_SERVER__TLS__CLIENT_AUTHORITIES, value: ""}

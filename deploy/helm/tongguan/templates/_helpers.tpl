@@ -99,6 +99,14 @@ resources:
   valueFrom: {secretKeyRef: {name: tongguan-db-{{ . }}, key: url}}
 {{- end -}}
 
+{{/* libpq's variables for TLS. The parameters in a database's URL take precedence. */}}
+{{- define "tongguan.databaseTls" -}}
+- {name: PGSSLMODE, value: {{ ternary "disable" "verify-full" (eq .Values.database.mode "single") }}}
+{{- if include "tongguan.databaseAuthority" . }}
+- {name: PGSSLROOTCERT, value: /database/ca.crt}
+{{- end }}
+{{- end -}}
+
 {{/* The secret with the authority of the database's certificate; empty if there is none. */}}
 {{- define "tongguan.databaseAuthority" -}}
 {{- if eq .Values.database.mode "cloudNativePG" -}}

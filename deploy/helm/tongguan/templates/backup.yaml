@@ -12,6 +12,7 @@ env:
   {{- range splitList " " (include "tongguan.roles" .) }}
   {{- include "tongguan.databaseUrl" . | nindent 2 }}
   {{- end }}
+  {{- include "tongguan.databaseTls" . | nindent 2 }}
 {{ include "tongguan.jobResources" . }}
 {{ include "tongguan.containerSecurity" . }}
 volumeMounts:

@@ -39,6 +39,7 @@ spec:
             {{- range $roles }}
             {{- include "tongguan.databaseUrl" . | nindent 12 }}
             {{- end }}
+            {{- include "tongguan.databaseTls" $ | nindent 12 }}
           {{- include "tongguan.jobResources" $ | nindent 10 }}
           {{- include "tongguan.containerSecurity" $ | nindent 10 }}
           {{- if include "tongguan.databaseAuthority" $ }}

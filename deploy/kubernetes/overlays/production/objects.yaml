@@ -472,6 +472,9 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_REGISTRY__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-registry, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: PGSSLROOTCERT, value: /database/ca.crt}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
             - name: TONGGUAN_REGISTRY__SERVICE__VAULT_KEY
               valueFrom: {secretKeyRef: {name: tongguan-registry-vault, key: key}}
             - name: TONGGUAN_REGISTRY__SERVICE__VAULT_OLD_KEY
@@ -509,7 +512,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-registry, defaultMode: 288}
         - name: tls
           secret: {secretName: tongguan-tls-registry, defaultMode: 288}
         - name: database
@@ -572,6 +575,9 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_INSPECTION__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-inspection, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: PGSSLROOTCERT, value: /database/ca.crt}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
             - name: TONGGUAN_INSPECTION__SERVICE__EVIDENCE_BUCKET__ACCESS_KEY_ID
               valueFrom: {secretKeyRef: {name: tongguan-evidence, key: access_key_id, optional: true}}
             - name: TONGGUAN_INSPECTION__SERVICE__EVIDENCE_BUCKET__SECRET_KEY
@@ -610,7 +616,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-inspection, defaultMode: 288}
         - name: tmp
           emptyDir: {sizeLimit: 1Gi}
         - name: tls
@@ -675,6 +681,9 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_MAINTENANCE__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-maintenance, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: PGSSLROOTCERT, value: /database/ca.crt}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
             - name: TONGGUAN_MAINTENANCE__SERVICE__RAW_KEY
               valueFrom: {secretKeyRef: {name: tongguan-maintenance-raw, key: key}}
             - name: TONGGUAN_MAINTENANCE__SERVICE__RAW_OLD_KEY
@@ -712,7 +721,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-maintenance, defaultMode: 288}
         - name: tls
           secret: {secretName: tongguan-tls-maintenance, defaultMode: 288}
         - name: database
@@ -775,6 +784,9 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_DESTINATIONS__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-destinations, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: PGSSLROOTCERT, value: /database/ca.crt}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
           ports:
             - {name: grpc, containerPort: 7070}
             - {name: admin, containerPort: 7071}
@@ -808,7 +820,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-destinations, defaultMode: 288}
         - name: tls
           secret: {secretName: tongguan-tls-destinations, defaultMode: 288}
         - name: database
@@ -871,6 +883,9 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_CLEARANCE__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-clearance, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: PGSSLROOTCERT, value: /database/ca.crt}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
           ports:
             - {name: grpc, containerPort: 7070}
             - {name: admin, containerPort: 7071}
@@ -906,7 +921,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-clearance, defaultMode: 288}
         - name: clearance-keys
           secret: {secretName: tongguan-clearance-keys, defaultMode: 288}
         - name: tmp
@@ -973,15 +988,14 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_GATEWAY__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-gateway, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: PGSSLROOTCERT, value: /database/ca.crt}
             - name: TONGGUAN_GATEWAY__SERVICE__WEBHOOK_KEY
               valueFrom: {secretKeyRef: {name: tongguan-gateway-webhooks, key: key}}
             - name: TONGGUAN_GATEWAY__SERVICE__WEBHOOK_OLD_KEY
               valueFrom: {secretKeyRef: {name: tongguan-gateway-webhooks, key: old, optional: true}}
             - name: TONGGUAN_CONSOLE__SESSION_KEY
               valueFrom: {secretKeyRef: {name: tongguan-console, key: key, optional: true}}
-            - {name: TONGGUAN_GATEWAY__SERVICE__SIGN_IN__IDLE_MINUTES, value: "60"}
-            - {name: TONGGUAN_GATEWAY__SERVICE__SIGN_IN__STRICT_HTTPS, value: "true"}
-            - {name: TONGGUAN_GATEWAY__SERVICE__SIGN_IN__STRICT_PASSWORDS, value: "true"}
             - {name: TONGGUAN_SERVER__TLS__CLIENT_AUTHORITIES, value: ""}
           ports:
             - {name: grpc, containerPort: 7070}
@@ -1213,6 +1227,8 @@ spec:
               valueFrom: {secretKeyRef: {name: tongguan-db-clearance, key: url}}
             - name: TONGGUAN_GATEWAY__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-gateway, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: PGSSLROOTCERT, value: /database/ca.crt}
           resources:
             requests: {cpu: 100m, memory: 64Mi}
             limits: {memory: 512Mi}

@@ -434,6 +434,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_REGISTRY__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-registry, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
             - name: TONGGUAN_REGISTRY__SERVICE__VAULT_KEY
               valueFrom: {secretKeyRef: {name: tongguan-registry-vault, key: key}}
             - name: TONGGUAN_REGISTRY__SERVICE__VAULT_OLD_KEY
@@ -469,7 +471,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-registry, defaultMode: 288}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -534,6 +536,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_INSPECTION__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-inspection, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
           ports:
             - {name: grpc, containerPort: 7070}
             - {name: admin, containerPort: 7071}
@@ -566,7 +570,7 @@ spec:
         - name: data
           persistentVolumeClaim: {claimName: tongguan-evidence-inspection}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-inspection, defaultMode: 288}
         - name: tmp
           emptyDir: {sizeLimit: 1Gi}
 ---
@@ -627,6 +631,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_MAINTENANCE__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-maintenance, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
             - name: TONGGUAN_MAINTENANCE__SERVICE__RAW_KEY
               valueFrom: {secretKeyRef: {name: tongguan-maintenance-raw, key: key}}
             - name: TONGGUAN_MAINTENANCE__SERVICE__RAW_OLD_KEY
@@ -662,7 +668,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-maintenance, defaultMode: 288}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -721,6 +727,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_DESTINATIONS__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-destinations, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
           ports:
             - {name: grpc, containerPort: 7070}
             - {name: admin, containerPort: 7071}
@@ -752,7 +760,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-destinations, defaultMode: 288}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -811,6 +819,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_CLEARANCE__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-clearance, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
+            - {name: TONGGUAN_ACCESS__IDENTITY, value: /keys/identity.json}
           ports:
             - {name: grpc, containerPort: 7070}
             - {name: admin, containerPort: 7071}
@@ -844,7 +854,7 @@ spec:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
-          secret: {secretName: tongguan-keys, defaultMode: 288}
+          secret: {secretName: tongguan-identity-clearance, defaultMode: 288}
         - name: clearance-keys
           secret: {secretName: tongguan-clearance-keys, defaultMode: 288}
         - name: tmp
@@ -907,6 +917,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TONGGUAN_GATEWAY__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-gateway, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
             - name: TONGGUAN_GATEWAY__SERVICE__WEBHOOK_KEY
               valueFrom: {secretKeyRef: {name: tongguan-gateway-webhooks, key: key}}
             - name: TONGGUAN_GATEWAY__SERVICE__WEBHOOK_OLD_KEY
@@ -1137,6 +1148,7 @@ spec:
               valueFrom: {secretKeyRef: {name: tongguan-db-clearance, key: url}}
             - name: TONGGUAN_GATEWAY__DATABASE__URL
               valueFrom: {secretKeyRef: {name: tongguan-db-gateway, key: url}}
+            - {name: PGSSLMODE, value: verify-full}
           resources:
             requests: {cpu: 100m, memory: 64Mi}
             limits: {memory: 512Mi}
