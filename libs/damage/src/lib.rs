@@ -64,7 +64,7 @@ pub enum Certainty {
 /// A kind of damage or repair that a text mentions, with the word that shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RepairEventMention {
-    /// What happened.
+    /// The kind of damage or repair.
     pub indicator: RepairEventKind,
     /// How firmly the text says so.
     pub certainty: Certainty,

@@ -47,12 +47,17 @@ pub async fn list(database: &Database) -> Result<Vec<DataLoss>> {
     on!(database, |pool| sqlx::query_as(READ).fetch_all(pool).await)
 }
 
+/// True if a loss is not acknowledged.
+pub async fn has_any(database: &Database) -> Result<bool> {
+    Ok(!list(database).await?.is_empty())
+}
+
 /// Ends the report of all losses, and returns their number.
 pub async fn acknowledge(database: &Database) -> Result<u64> {
     const DELETE: &str = "delete from data_losses";
 
     // Without a loss on record, this must not hide one that the next start would notice.
-    if !list(database).await?.is_empty() {
+    if has_any(database).await? {
         crate::process_mark::settle_losses(database).await?;
     }
     execute!(database, |pool| sqlx::query(DELETE).execute(pool))

@@ -35,7 +35,10 @@ pub use contradicted::{is_different_part_number, normalise_identifier};
 pub use damage::{DAMAGE_FACT, merge_damage};
 pub use declared_history::DeclaredHistory;
 pub use export_ban::{BanKind, BanOrigin, ExportBan};
-pub use facts::{FactCollector, add_export_prohibition, facts_from_evidence, merge_declared_facts};
+pub use facts::{
+    FactCollector, add_export_prohibition, facts_from_evidence, known_set_members,
+    merge_declared_facts,
+};
 pub use finding::{
     CarFinding, DAMAGE_FOUND, FindingKind, FindingSource, identity_item_of_field,
     summarise_findings,

@@ -10,7 +10,7 @@ use tongguan_vocabulary::{FieldFault, PartialDate};
 use uuid::Uuid;
 
 const MAX_REQUEST_ID_CHARS: usize = 64;
-const MAX_REASON_CHARS: usize = 1_000;
+pub(crate) const MAX_REASON_CHARS: usize = 1_000;
 
 /// Decodes the id of a request that has no other field to check.
 pub(crate) fn decode_id(field: &str, text: &str) -> Result<Uuid, Invalid> {

@@ -90,7 +90,7 @@ impl Store {
     }
 
     pub(crate) async fn has_lost_data(&self) -> Result<bool, tongguan_storage::Error> {
-        Ok(!tongguan_storage::losses::list(&self.db).await?.is_empty())
+        tongguan_storage::losses::has_any(&self.db).await
     }
 }
 

@@ -185,7 +185,7 @@ impl Store {
     }
 
     pub(crate) async fn has_lost_data(&self) -> Result<bool, tongguan_storage::Error> {
-        Ok(!tongguan_storage::losses::list(&self.db).await?.is_empty())
+        tongguan_storage::losses::has_any(&self.db).await
     }
 
     /// Stores new vehicles, with one result each. A VIN that the tenant already has is not stored again.

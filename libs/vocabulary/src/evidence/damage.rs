@@ -3,6 +3,8 @@
 use serde_json::{Value, json};
 use tongguan_facts::Fact;
 
+use super::known_set_members;
+
 use super::{FactMap, GatheredEvidence};
 
 /// Name of the fact that holds damage.
@@ -26,13 +28,9 @@ pub fn merge_damage(known: Option<&Value>, shown: &Value) -> Value {
     let Some(known) = known else {
         return shown.clone();
     };
-    let list_present = |damage: &Value| {
-        let kinds = damage.get("has").unwrap_or(damage);
-        kinds.as_array().cloned().unwrap_or_default()
-    };
 
-    let mut present = list_present(known);
-    for kind in list_present(shown) {
+    let mut present = known_set_members(known).to_vec();
+    for kind in known_set_members(shown).to_vec() {
         if !present.contains(&kind) {
             present.push(kind);
         }

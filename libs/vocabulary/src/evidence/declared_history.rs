@@ -73,11 +73,10 @@ impl DeclaredHistory {
     /// Takes from the facts of a listing what speaks against the vehicle.
     pub fn from_facts(facts: &serde_json::Map<String, Value>, doubts: Vec<ListDoubt>) -> Self {
         let members = |fact: &str, words: &[&str]| -> Vec<String> {
-            let set = facts.get(fact).map(|set| set.get("has").unwrap_or(set));
-            let present = set
-                .and_then(Value::as_array)
+            let present = facts
+                .get(fact)
                 .into_iter()
-                .flatten()
+                .flat_map(super::known_set_members)
                 .filter_map(Value::as_str);
             present
                 .filter(|word| words.contains(word))

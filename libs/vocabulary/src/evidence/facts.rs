@@ -107,6 +107,13 @@ impl FactCollector {
     }
 }
 
+/// The words that a fact with a set certainly contains. Such a fact is an exact list, or an object
+/// with the lists `has` and `not`.
+pub fn known_set_members(set: &Value) -> &[Value] {
+    let list = set.get("has").unwrap_or(set);
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -104,7 +104,7 @@ impl Knowledge {
         let losses = Losses {
             is_held: mark.is_lost(&self.database).await?
                 || is_held_after_loss(&self.database).await?,
-            has_loss: !losses::list(&self.database).await?.is_empty(),
+            has_loss: losses::has_any(&self.database).await?,
             opened_connections,
         };
 

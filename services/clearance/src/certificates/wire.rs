@@ -29,7 +29,9 @@ use crate::certificates::store::IssuedCertificate;
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::wire::encode_number_warnings;
 use crate::wire::numbers::decode_declaration_number;
-use crate::wire::{decode_override_reason, decode_reason, decode_request_id, decode_uuid};
+use crate::wire::{
+    MAX_REASON_CHARS, decode_override_reason, decode_reason, decode_request_id, decode_uuid,
+};
 use verified::decode_observed_values;
 
 pub(crate) use alerts::decode_country;
@@ -45,10 +47,8 @@ pub(crate) use verified::{
     decode_arrival, decode_manifest, decode_verify_request, encode_manifest, encode_verification,
 };
 
-const MAX_OVERRIDE_REASON_CHARS: usize = 1_000;
 const MAX_CUSTOMS_OFFICE_CHARS: usize = 35;
 const MAX_UNIQUE_CONSIGNMENT_REFERENCE_CHARS: usize = 35;
-const MAX_REASON_CHARS: usize = 1_000;
 
 pub(crate) fn decode_certificate_id(text: &str) -> Result<Uuid, Invalid> {
     let mut violations = Violations::default();
@@ -139,7 +139,7 @@ pub(crate) fn decode_consume_request(
         override_reason: violations.optional_text(
             "override_reason",
             &message.override_reason,
-            MAX_OVERRIDE_REASON_CHARS,
+            MAX_REASON_CHARS,
         ),
         seen: decode_observed_values(&mut violations, message.seen),
         ..CustomsInput::default()

@@ -267,7 +267,7 @@ impl Worker {
         }
 
         self.check_publication_count(tenant).await?;
-        Ok(!losses::list(self.queue.database()).await?.is_empty())
+        Ok(losses::has_any(self.queue.database()).await?)
     }
 
     /// Lets another replica try what has failed in this one. If that fails too, the lease ends by itself.

@@ -76,7 +76,7 @@ impl Store {
     }
 
     pub(crate) async fn has_lost_data(&self) -> Result<bool, storage::Error> {
-        Ok(!storage::losses::list(&self.db).await?.is_empty())
+        storage::losses::has_any(&self.db).await
     }
 
     /// Counts proposals and confirmations. A publication changes in no other way.

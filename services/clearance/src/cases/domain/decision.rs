@@ -8,6 +8,7 @@ mod later_changes;
 use std::collections::BTreeSet;
 
 use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::known_set_members;
 
 #[cfg(test)]
 pub(crate) mod sample;
@@ -178,10 +179,8 @@ impl Decision {
     /// Returns true if a rule prohibits the export, or the registry shows a prohibited situation.
     pub fn has_legal_ban(&self) -> bool {
         let situations = self.facts.get(Fact::Prohibitions.name());
-        // The fact is either a list of situations, or an object that lists the known ones under `has`.
-        let has_situation = situations
-            .and_then(|situations| situations.get("has").unwrap_or(situations).as_array())
-            .is_some_and(|situations| !situations.is_empty());
+        let has_situation =
+            situations.is_some_and(|situations| !known_set_members(situations).is_empty());
 
         has_situation || self.is_prohibited()
     }

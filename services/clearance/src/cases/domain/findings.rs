@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::known_set_members;
 use tongguan_vocabulary::evidence::{DAMAGE_FACT, FindingKind, FindingSource, summarise_findings};
 use uuid::Uuid;
 
@@ -182,9 +183,8 @@ pub(super) fn damage_in_fact(
     source: FindingSource,
 ) -> impl Iterator<Item = CarFinding> {
     damage
-        .and_then(|damage| damage.get("has").unwrap_or(damage).as_array())
         .into_iter()
-        .flatten()
+        .flat_map(known_set_members)
         .filter_map(|damage| FindingKind::of_damage(damage.as_str()?))
         .map(move |kind| CarFinding::new(kind, source))
 }

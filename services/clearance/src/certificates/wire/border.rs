@@ -20,9 +20,7 @@ use crate::certificates::service::requests::{
 use crate::certificates::service::verified::PresentedCertificate;
 use crate::certificates::store::IssuedCertificate;
 use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_declaration_number};
-use crate::wire::{decode_reason, decode_request_id, text_or_empty};
-
-const MAX_REASON_CHARS: usize = 1_000;
+use crate::wire::{MAX_REASON_CHARS, decode_reason, decode_request_id, text_or_empty};
 
 pub(crate) fn decode_certificate_filter(
     message: &pb::ListCertificatesRequest,

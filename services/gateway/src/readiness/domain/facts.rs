@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::known_set_members;
 use tongguan_vocabulary::evidence::{self, GatheredEvidence};
 use tongguan_vocabulary::{Vin, latin_name_of_make};
-
-use super::prohibitions::known_set_members;
 
 /// Facts by dotted name, such as `vehicle.first_registered`. Unknown facts are absent.
 pub(crate) type Facts = BTreeMap<String, Value>;

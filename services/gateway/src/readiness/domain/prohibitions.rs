@@ -4,6 +4,7 @@
 
 use serde_json::Value;
 use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::known_set_members;
 
 use super::Facts;
 
@@ -43,13 +44,6 @@ pub(crate) fn keep_listed_prohibitions(listed: &Facts, merged: &mut Facts) {
             }
         }
     }
-}
-
-/// Returns the words that a set-valued fact certainly contains. Such a fact is an exact list, or an object with the lists `has`
-/// and `not`.
-pub(super) fn known_set_members(set: &Value) -> &[Value] {
-    let list = set.get("has").unwrap_or(set);
-    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Adds a word to a set-valued fact, which is an exact list or an object with the lists `has` and `not`. The word leaves the

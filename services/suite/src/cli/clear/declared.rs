@@ -4,6 +4,7 @@ use serde_json::Value;
 use tongguan_language::Language;
 use tongguan_lists::Listing;
 use tongguan_rules::{Fact, is_declarable};
+use tongguan_vocabulary::evidence::known_set_members;
 
 use crate::dossier::Dossier;
 use crate::texts::text;
@@ -58,8 +59,7 @@ const UNDECLARABLE_RESTRICTIONS: [&str; 6] = [
 
 /// True for a yes, and for a set that has a member.
 fn is_true_or_non_empty(value: &Value) -> bool {
-    let members = value.get("has").unwrap_or(value).as_array();
-    *value == true || members.is_some_and(|members| !members.is_empty())
+    *value == true || !known_set_members(value).is_empty()
 }
 
 /// Copies the listing's facts that have no field in a dossier into its declared facts. Fails if the list has a column that was

@@ -83,7 +83,7 @@ pub(in crate::cli) struct IssuerClient {
     pub(in crate::cli) client: ExportClearanceClient<Channel>,
 }
 
-/// What a verifier tells the issuer beside the certificate.
+/// The options of an online check, which go to the issuer with the certificate.
 pub(super) struct OnlineCheck<'a> {
     pub(super) side: clearance::Side,
     pub(super) token: Option<&'a str>,

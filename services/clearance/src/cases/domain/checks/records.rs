@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::known_set_members;
 
 use super::field::CaseValues;
 use super::{Explanation, SEES_DECLARED_DAMAGE_SINCE};
@@ -120,9 +121,8 @@ fn list_declared_damage<'a>(values: &CaseValues<'a>) -> Vec<&'a str> {
     let in_case = values
         .case
         .and_then(|case| case.declared.get(Fact::Damage.name()))
-        .and_then(|set| set.get("has").unwrap_or(set).as_array())
         .into_iter()
-        .flatten()
+        .flat_map(known_set_members)
         .filter_map(Value::as_str);
     in_registry.map(String::as_str).chain(in_case).collect()
 }

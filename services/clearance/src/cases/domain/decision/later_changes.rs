@@ -1,6 +1,7 @@
 //! Late changes of evidence that invalidate a decision automatically.
 
 use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::known_set_members;
 use tongguan_vocabulary::evidence::prohibition_name_by_number;
 
 use super::{Decision, DecisionOutcome, EvidenceReference};
@@ -65,9 +66,7 @@ pub(in crate::cases::domain) fn find_change_after_decision(
     let known_situations = decision
         .facts
         .get(Fact::Prohibitions.name())
-        .and_then(|situations| situations.get("has").unwrap_or(situations).as_array())
-        .cloned()
-        .unwrap_or_default();
+        .map_or_default(known_set_members);
     let new_prohibitions = vehicle.prohibitions.iter().filter(|prohibition| {
         prohibition_name_by_number(prohibition.number)
             .is_none_or(|word| !known_situations.iter().any(|situation| situation == word))
