@@ -63,14 +63,21 @@ async fn suite_stores_plausible_rates_and_only_a_person_can_load_a_jump() {
         "rates load jump.xml --lang en --tenant commerce --server http://{}",
         process.address
     );
-    let output = tongguan_command(&folder)
-        .args(load.split(' '))
-        .output()
-        .unwrap();
+    let run = |line: &str| {
+        tongguan_command(&folder)
+            .args(line.split(' '))
+            .output()
+            .unwrap()
+    };
+    let refused = run(&load);
+    assert_eq!(refused.status.code(), Some(2), "{refused:?}");
     assert!(
-        String::from_utf8_lossy(&output.stderr).contains("far from the last ones"),
-        "{output:?}"
+        String::from_utf8_lossy(&refused.stderr).contains("→ 9000"),
+        "{refused:?}"
     );
+    assert_eq!(age("NBKR").await, 0);
+
+    assert!(run(&format!("{load} --accept-jumps")).status.success());
     assert!(age("NBKR").await > 0);
     process.kill();
     std::fs::remove_dir_all(folder).unwrap();

@@ -48,7 +48,12 @@ fn make_databases(cluster: &PostgresCluster) {
                 &database_config(cluster, "tongguan", "postgres").url,
             ])
             .args(["-f", &format!("{DEPLOY}/postgres/init.sql")])
-            .env("TONGGUAN_DB_PASSWORD", "it's one"),
+            .envs(Role::ALL.map(|role| {
+                (
+                    format!("TONGGUAN_DB_PASSWORD_{}", role.name().to_uppercase()),
+                    format!("it's {role}"),
+                )
+            })),
     );
 }
 

@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 
 use tongguan::{Installation as _, Role, Settings};
 use tongguan_storage::marks::Mark;
-use tongguan_storage::{close, connect, execute, sqlx};
+use tongguan_storage::{Config, close, connect, execute, sqlx};
+use tongguan_testkit::databases::postgres_url;
 
-use crate::process::{Process, fresh_folder, run_command, tongguan_command, wait_until};
+use crate::process::{Process, fresh_folder, run_command, tongguan_command, variables, wait_until};
 
 pub(crate) fn start(folder: &Path) -> Option<Process> {
     Process::start(folder, &[], &[])
@@ -170,7 +171,8 @@ async fn one_service_is_restored_in_place_and_a_lost_folder_as_a_whole() {
 
 #[tokio::test]
 async fn older_data_are_copied_before_their_migration_and_too_new_ones_are_refused() {
-    const UNDO: &str = "alter table event_feeds drop column last_event; delete from _sqlx_migrations where version = 250";
+    const UNDO: &str = "alter table event_feeds drop column last_event; delete from _sqlx_migrations where version = 250; \
+                        delete from database_marks where name = 'minimum_program'";
     let folder = fresh_folder();
     start(&folder).unwrap().kill();
     let database = connect(&Settings::in_folder(&folder.join("data")).database(Role::Gateway))
@@ -178,7 +180,8 @@ async fn older_data_are_copied_before_their_migration_and_too_new_ones_are_refus
         .unwrap();
     execute!(&database, |pool| sqlx::raw_sql(UNDO).execute(pool)).unwrap();
 
-    run_command(&folder, &["migrate", "--refuse-older-programs"]);
+    run_command(&folder, &["migrate"]);
+    assert!(Mark::MinimumProgram.read(&database).await.unwrap() > 0);
     start(&folder).unwrap().kill();
     assert!(find_copy(&folder, ".before-upgrade.").is_some());
 
@@ -188,5 +191,77 @@ async fn older_data_are_copied_before_their_migration_and_too_new_ones_are_refus
         .unwrap();
     close(&database).await;
     assert!(read_refusal(&folder).contains("needs tongguan 12.3.0 or later"));
+    fs::remove_dir_all(folder).unwrap();
+}
+
+#[test]
+fn service_of_a_larger_installation_does_not_start_without_its_database_url() {
+    let folder = fresh_folder();
+    let on_postgres = (
+        "TONGGUAN_CLEARANCE__DATABASE__URL",
+        "postgres://127.0.0.1:1/clearance",
+    );
+    let on_the_network = ("TONGGUAN_SERVER__LISTEN", "0.0.0.0:0");
+
+    for (name, value) in [on_postgres, on_the_network] {
+        for command in ["serve", "migrate"] {
+            let mut program = tongguan_command(&folder);
+            let output = program
+                .env(name, value)
+                .args([command, "registry"])
+                .output()
+                .unwrap();
+
+            let message = String::from_utf8_lossy(&output.stderr);
+            assert!(
+                message.contains("registry.database.url is empty"),
+                "{output:?}"
+            );
+            assert!(!output.status.success() && !folder.join("data/registry.db").exists());
+        }
+    }
+    fs::remove_dir_all(folder).unwrap();
+}
+
+#[tokio::test]
+#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
+async fn postgres_refuses_older_programs_once_their_last_replica_has_stopped() {
+    const OLD_REPLICA_RUNS: &str =
+        "insert into database_marks (name, number) values ('process/of-0.7.0', 9000000000000)";
+    const OLD_REPLICA_STOPS: &str =
+        "update database_marks set number = 1 where name = 'process/of-0.7.0'";
+    let folder = fresh_folder();
+    let url = postgres_url().await;
+    let settings = variables(&[("TONGGUAN_DESTINATIONS__DATABASE__URL", &url)]);
+    let mut migration = tongguan_command(&folder);
+    migration
+        .envs(settings.clone())
+        .args(["migrate", "destinations"]);
+    assert!(migration.output().unwrap().status.success());
+    let database = connect(&Config {
+        url,
+        ..Config::default()
+    })
+    .await
+    .unwrap();
+    let is_closed = async || Mark::MinimumProgram.read(&database).await.unwrap() > 0;
+    execute!(&database, |pool| sqlx::query(OLD_REPLICA_RUNS)
+        .execute(pool))
+    .unwrap();
+
+    let process = Process::start(&folder, &["destinations"], &settings).unwrap();
+    wait_until(async || {
+        folder
+            .join("data/expects-destinations-on-postgres.txt")
+            .exists()
+    })
+    .await;
+    assert!(!is_closed().await);
+
+    execute!(&database, |pool| sqlx::query(OLD_REPLICA_STOPS)
+        .execute(pool))
+    .unwrap();
+    wait_until(is_closed).await;
+    process.kill();
     fs::remove_dir_all(folder).unwrap();
 }

@@ -66,7 +66,7 @@ fn list_people_of_tenant() -> Vec<Person> {
 }
 
 /// The address without its ids, and with only the first name of its query.
-fn kind_of_page(address: &str) -> String {
+pub(crate) fn kind_of_page(address: &str) -> String {
     let is_id = |part: &str| {
         part.contains(|character: char| {
             character.is_ascii_digit() || character.is_ascii_uppercase()

@@ -269,6 +269,9 @@ impl Platform {
         if let Some(role) = caller.second_role {
             grant = grant.role(role);
         }
+        if caller.organisation == tongguan_access::NO_COMPANY {
+            return self.mint_token_for(&grant);
+        }
         if !caller.organisation.is_empty() {
             grant = grant.organisation(caller.organisation);
         } else if caller.role == Role::Exporter {

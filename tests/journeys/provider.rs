@@ -126,7 +126,8 @@ async fn case_waits_for_its_report_and_a_flood_in_it_holds_the_car() {
         "order_pending"
     );
 
-    let session = Session::sign_in(&server.address, &server.token(Actor::Exporter)).await;
+    let token = server.token_of(Actor::Exporter, &sample_car().exporter.code);
+    let session = Session::sign_in(&server.address, &token).await;
     let page = session
         .get(&format!("/console/cars/{}", case.case_id))
         .await;

@@ -545,6 +545,8 @@ async fn invoice_of_version_0_3_0_keeps_its_number_and_content_after_a_change() 
     upgraded
         .post(exporter, "/v1/cars:batchUpdate", new_price)
         .await;
+    let revision = json!({ "paperId": printed.answer["printNumber"] });
+    upgraded.post(exporter, "/v1/papers:issue", revision).await;
     let revised = upgraded.post(exporter, &printed.path, request).await;
     let path = format!(
         "/v1/paperPrints/{}:download?language=en",

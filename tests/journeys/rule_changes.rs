@@ -132,7 +132,8 @@ async fn new_rates_and_scheduled_packs_are_announced_and_outdate_a_job() {
 
     let rates = "<ValCurs Date='02.03.2026'><Valute><CharCode>EUR</CharCode><Value>150</Value></Valute>\
         <Valute><CharCode>CNY</CharCode><Value>19</Value></Valute></ValCurs>";
-    let file = json!({ "file": pbjson_types::BytesValue { value: rates.into() } });
+    let file =
+        json!({ "file": pbjson_types::BytesValue { value: rates.into() }, "acceptJumps": true });
     suite
         .send(editor("ada"), "exchangeRates:load", Some(&file))
         .await;

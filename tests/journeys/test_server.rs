@@ -26,7 +26,7 @@ pub(crate) struct TestServer {
     pub(crate) clock: Clock,
     pub(crate) gateway: Channel,
     pub(crate) suite: Suite,
-    tenant: Tenant,
+    pub(crate) tenant: Tenant,
     shutdown: Shutdown,
     tasks: Tasks,
 }

@@ -65,6 +65,7 @@ mod changed_sales;
 mod corrections;
 mod deals;
 mod drafts;
+mod every_method;
 mod expiry;
 mod form_mistakes;
 mod grids;

@@ -46,7 +46,7 @@ impl VerifierEnv {
         let mut command = tongguan_command(&self.folder.0);
         command.args(["certificate", id, "--server", &self.test_server.address]);
         command.args(["--folder", into]);
-        command.env("TONGGUAN_TOKEN", self.test_server.token(Role::Exporter));
+        command.env("TONGGUAN_TOKEN", self.test_server.token(Role::Auditor));
 
         let (code, output) = run_to_end(&mut command);
         assert_eq!(code, 0, "{output}");
@@ -291,7 +291,7 @@ async fn revoked_and_suspended_certificates_fail_with_a_current_status() {
         case_id: suspended.case_id.clone(),
         ..Default::default()
     };
-    let watch = test_server.request_as(Role::Exporter, watch);
+    let watch = test_server.request_as(Role::Auditor, watch);
     let mut events = test_server
         .clearance()
         .watch_cases(watch)

@@ -38,7 +38,6 @@ def set_up_company(release: Release) -> None:
         "company_name": COMPANY_NAME,
         "login": "owner",
         "password": PASSWORD,
-        "strict_sign_in": True,
     }
     session = release.post(EXPORTER, "/v1/accounts:setUp", request, ANONYMOUS)["secret"]
     add_colleague(release, session, "clerk")

@@ -12,6 +12,10 @@ use crate::{Refusal, Role};
 /// The verb of scopes that only our own services have, such as `registry.peer`. No wildcard covers it.
 pub(crate) const PEER: &str = "peer";
 
+/// The [party](Caller::party) of an exporter or an agent whose token names no company. No company
+/// has this code, so such a caller reaches only what belongs to none.
+pub const NO_COMPANY: &str = "-";
+
 /// The caller, as a verified token describes it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Caller {
@@ -133,18 +137,30 @@ impl Caller {
 
         let organisation = self.organisation.as_deref();
         if self.has_role(Role::Exporter) {
-            return organisation;
+            return Some(organisation.unwrap_or(NO_COMPANY));
         }
         if self.has_role(Role::Auditor) {
             return None;
         }
         if self.has_role(Role::MarketplaceAgent) {
-            return organisation;
+            return Some(organisation.unwrap_or(NO_COMPANY));
         }
 
         // An inspection body is always restricted: to its own subject name, if its token names no organisation.
         self.has_role(Role::InspectionBody)
             .then(|| organisation.unwrap_or(&self.subject))
+    }
+
+    /// True for an exporter or an agent whose token names no company.
+    pub fn lacks_company(&self) -> bool {
+        self.party() == Some(NO_COMPANY)
+    }
+
+    /// The exporter beside whose vehicles the caller reads only those that no exporter holds. `None`
+    /// if the caller may look up any vehicle of its tenant.
+    pub fn limit_on_vehicles(&self) -> Option<&str> {
+        self.own_exporter_code()
+            .or(self.lacks_company().then_some(NO_COMPANY))
     }
 
     /// True if the caller's [party](Self::party) is an inspection body. A body may have any credit code, so that code never

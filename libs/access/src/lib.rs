@@ -32,7 +32,7 @@ use std::sync::{Arc, Mutex};
 use tongguan_vocabulary::Clock;
 
 pub use authorities::{default_authorities, default_importing_authorities};
-pub use caller::{Caller, Delegate, Reach, Scopes, caller};
+pub use caller::{Caller, Delegate, NO_COMPANY, Reach, Scopes, caller};
 pub use clock_offsets::CLOCK_HEADER;
 pub use credential::ServiceIdentity;
 pub use guard::Guarded;
@@ -82,6 +82,14 @@ pub struct Issuer {
     pub claims: ClaimNames,
     /// The roles and scopes that its tokens may have.
     pub limits: IssuerLimits,
+}
+
+impl Issuer {
+    /// True if its tokens may name this tenant.
+    pub fn may_name_tenant(&self, tenant: &tongguan_vocabulary::Tenant) -> bool {
+        (self.tenants.is_empty() || self.tenants.contains(tenant))
+            && !self.limits.closed_tenants.contains(tenant)
+    }
 }
 
 impl Access {

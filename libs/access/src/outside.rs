@@ -85,7 +85,7 @@ impl ClaimNames {
 }
 
 /// Replaces a list of one text by that text. Any other list stays, and the token is then refused: an
-/// empty one must not count as a missing `org`, which would let its holder see all exporters.
+/// empty one must not count as a missing `org`, which would widen the reach of an officer or an administrator.
 fn unwrap_single_text(claim: &mut Value) {
     if let Some([Value::String(text)]) = claim.as_array().map(Vec::as_slice)
         && !text.is_empty()

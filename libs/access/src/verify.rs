@@ -270,8 +270,7 @@ fn has_nul_in_a_name(claims: &Claims) -> bool {
 /// delegate the scopes that cannot be delegated.
 fn build_caller(claims: &Claims, rights: Rights, issuer: &Issuer) -> Result<Caller, Refusal> {
     let tenant = claims.tenant.parse().map_err(|_| Refusal::Tenant)?;
-    let is_allowed = issuer.tenants.is_empty() || issuer.tenants.contains(&tenant);
-    if !is_allowed || issuer.limits.closed_tenants.contains(&tenant) {
+    if !issuer.may_name_tenant(&tenant) {
         return Err(Refusal::Tenant);
     }
 

@@ -109,6 +109,8 @@ pub struct RouteTerms {
     pub valid_until: Option<Date>,
     /// A note for the buyer.
     pub note: String,
+    /// True if a row can be read in two ways. The route then gives no price.
+    pub is_doubtful: bool,
 }
 
 /// One cost, margin or rebate.

@@ -2,8 +2,8 @@
 //!
 //! Any file is first turned into CSV. [`CheckedCostSheet::from_text`] reads that text and reports all its faults at once.
 //!
-//! A column decides what a row means. A name or a remark can only raise a warning, apart from the readings that releases have
-//! promised. `tests/released/cost-sheets.json` holds their sums.
+//! A column decides what a row means. A name or a remark that says otherwise raises a warning, and its route
+//! then gives no price.
 
 mod amount;
 mod choices;

@@ -154,7 +154,7 @@ sale-ended:
   en: "This case of {vins} is closed, so no new paper is issued for it."
   ru: "Это дело по {vins} закрыто, новые документы по нему не выставляются."
 as-issued:
-  zh: "压缩包中是已出具的版本，可能包含其他车辆，且不反映此后的变更。"
+  zh: "这是已出具的版本，可能包含其他车辆，且不反映此后的变更。"
   en: "This paper is here as it was issued. It can have further cars, and has no later changes."
   ru: "Документ приложен в том виде, в каком выставлен. В нём могут быть другие машины и нет более поздних изменений."
 not-issued-for:

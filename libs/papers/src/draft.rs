@@ -187,7 +187,7 @@ impl Draft {
             printed.insert(key, count.to_owned());
         }
         // A value that is added to an issued paper makes a revision, as a changed one does.
-        if kind.is_issued_by_printing() {
+        if kind.is_issuable() {
             for key in filler.left_out {
                 if !library.value_definition(&key.name).untracked {
                     printed.entry(key).or_default();

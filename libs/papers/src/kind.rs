@@ -68,8 +68,8 @@ impl Kind {
             .find(|kind| kind.as_str() == name)
     }
 
-    /// True for the exporter's own commercial papers, which it issues under a number by printing them.
-    pub const fn is_issued_by_printing(self) -> bool {
+    /// True for the exporter's own commercial papers, which it issues under a number.
+    pub const fn is_issuable(self) -> bool {
         self.number_name().is_some()
     }
 

@@ -45,22 +45,25 @@ impl PageToken {
             .map_err(|_| PageTokenError)
     }
 
-    /// The cursor with which a reader resumes a stream at this position.
+    /// The cursor with which a reader resumes a stream at this position. Its token names the event too,
+    /// so that a reader who sends only the token learns of a loss.
     pub fn encode_position(&self, position: StreamPosition) -> StreamCursor {
+        let event_id = position.event_id.map_or_default(|id| id.to_string());
         StreamCursor {
-            token: self.encode(&position.number.to_string()),
-            event_id: position.event_id.map_or_default(|id| id.to_string()),
+            token: self.encode(format!("{} {event_id}", position.number).trim_end()),
+            event_id,
         }
     }
 
     /// The position at which a reader resumes a stream.
     pub fn decode_position(&self, cursor: &StreamCursor) -> Result<StreamPosition, PageTokenError> {
+        let key = self.decode(&cursor.token)?.unwrap_or_default();
+        // A token that a reader has stored with 0.7.0 has only the number.
+        let (number, event_id) = key.split_once(' ').unwrap_or((&key, &cursor.event_id));
+
         Ok(StreamPosition {
-            number: self
-                .decode(&cursor.token)?
-                .and_then(|key| key.parse().ok())
-                .unwrap_or(0),
-            event_id: cursor.event_id.parse().ok(),
+            number: number.parse().unwrap_or(0),
+            event_id: event_id.parse().ok(),
         })
     }
 
@@ -92,6 +95,22 @@ impl PageToken {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn resume_token_alone_names_its_event() {
+        let tokens = PageToken::for_query(&["acme", "WatchVehicles"]);
+        let position = StreamPosition {
+            number: 7,
+            event_id: "01a29436-3818-703f-958a-b54a1ccf8cba".parse().ok(),
+        };
+
+        let cursor = StreamCursor {
+            event_id: String::new(),
+            ..tokens.encode_position(position)
+        };
+
+        assert_eq!(tokens.decode_position(&cursor).unwrap(), position);
+    }
 
     #[test]
     fn page_token_of_another_query_is_refused() {

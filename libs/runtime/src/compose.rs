@@ -14,7 +14,7 @@ use tongguan_vocabulary::{Clock, ClockAndIds, StorageErrorKind};
 use crate::issuers::{IssuerError, KeySetRefresher};
 use crate::lost_data::clock::observe_clock;
 use crate::lost_data::{Advice, marker};
-use crate::program_version::ensure_program_is_new_enough;
+use crate::program_version::{ensure_program_is_new_enough, migrate_database};
 use crate::service::PeerChannels;
 use crate::{Installation, Role, Service, StartContext, providers};
 use tongguan_storage::process_mark::RememberedMark;
@@ -237,7 +237,13 @@ fn build_token_verifier(
         .iter()
         .map(KeySetRefresher::new)
         .collect::<Result<_, _>>()?;
-    providers::reserve_authority_tenants(&mut external_issuers, &settings.list_authority_tenants());
+    let authorities = settings.list_authority_tenants();
+    for (issuer, config) in external_issuers
+        .iter_mut()
+        .zip(&settings.shared().access.issuers)
+    {
+        providers::close_unnamed_authorities(issuer, config, &authorities);
+    }
 
     let access = if let Some(path) = settings.identity_file() {
         Access::with_identity(&read_identity(path, roles)?, external_issuers, &clock)
@@ -290,7 +296,7 @@ async fn open_database(
     let newer_migrations = if migrates_at_start(&config) {
         // A migration would report an outage as its own failure, for which the start does not wait.
         storage::ping(&database).await.map_err(to_error)?;
-        storage::migrate(&database, &service.migrations())
+        migrate_database(&database, &service.migrations())
             .await
             .map_err(to_error)?
     } else {

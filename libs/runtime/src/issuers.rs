@@ -16,6 +16,8 @@ const MIN_FETCH_INTERVAL: Duration = Duration::from_mins(1);
 const FIRST_FETCH_INTERVAL: Duration = Duration::from_secs(5);
 /// How often [`KeySetRefresher::run`] checks whether a request is due.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// In a list of tenants, every tenant that is not an authority's.
+const OTHER_TENANTS: &str = "*";
 /// Timeout of a request.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum size of a key set, bytes.
@@ -29,7 +31,7 @@ pub struct IssuerConfig {
     pub name: String,
     /// Address of its key set: `https://…`; plain HTTP on loopback only.
     pub keys_url: String,
-    /// The tenants that its tokens may name; empty means all. Set them for an issuer that belongs to one customer.
+    /// The tenants that its tokens may name. `*`, or an empty list, stands for all but those of authorities, which must be named.
     pub tenants: Vec<String>,
     /// The roles that its tokens may have; empty means all. Other roles in a token do not count.
     pub roles: Vec<String>,
@@ -173,9 +175,10 @@ impl KeySetRefresher {
             return Err(invalid_address());
         }
 
-        let tenants = config
+        let mut tenants: Vec<_> = config
             .tenants
             .iter()
+            .filter(|tenant| *tenant != OTHER_TENANTS)
             .map(|tenant| {
                 tenant.parse().map_err(|_| IssuerError::Tenant {
                     name: config.name.clone(),
@@ -183,6 +186,9 @@ impl KeySetRefresher {
                 })
             })
             .collect::<Result<_, _>>()?;
+        if config.tenants.iter().any(|tenant| tenant == OTHER_TENANTS) {
+            tenants.clear();
+        }
 
         let client = build_http_client(|builder| {
             builder

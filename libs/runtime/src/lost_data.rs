@@ -12,8 +12,11 @@ pub(crate) mod postgres_marker;
 pub(crate) mod watch;
 
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
+use std::path::PathBuf;
 
 use time::OffsetDateTime;
+use tongguan_language::text;
 use tongguan_storage::{self as storage, Database, losses};
 
 pub use self::advice::Advice;
@@ -29,32 +32,49 @@ pub(crate) async fn ensure_data_are_whole(
     roles: &[Role],
 ) -> Result<(), Advice> {
     ensure_databases_are_whole(settings, roles).await?;
-    warn_of_unexpected_sqlite(settings, roles);
     keys::ensure_none_is_missing(settings, roles).await
 }
 
-/// A replica whose database URL is empty would keep its cars to itself.
-fn warn_of_unexpected_sqlite(settings: &dyn Installation, roles: &[Role]) {
+/// Fails if a role without a database URL belongs to a larger installation: another service uses
+/// PostgreSQL, or the process serves only some roles, on the network. Such a replica would keep its
+/// cars in a SQLite file that no other sees.
+fn ensure_none_lacks_its_url(settings: &dyn Installation, roles: &[Role]) -> Result<(), Advice> {
     let has_postgres = Role::ALL.into_iter().any(|role| {
         settings
             .database(role)
             .describe_postgres_address()
             .is_some()
     });
-    let is_split = roles.len() < Role::ALL.len();
+    let listen = &settings.shared().server.listen;
+    let is_on_network = listen
+        .parse()
+        .is_ok_and(|address: SocketAddr| !address.ip().is_loopback());
+    let is_replica = roles.len() < Role::ALL.len() && is_on_network;
 
-    for section in settings.list_sections() {
-        let role = section.service.role();
-        let is_new = settings.database(role).missing_sqlite_file().is_some();
-        if roles.contains(&role)
-            && section.database.url.is_empty()
-            && (has_postgres || is_split && is_new)
-        {
-            tracing::warn!(
-                "{role}.database.url is empty, so this process keeps the data of {role} in a SQLite file that no other replica sees"
-            );
-        }
+    let lacking: Vec<(Role, PathBuf)> = settings
+        .list_sections()
+        .iter()
+        .filter(|section| section.database.url.is_empty())
+        .map(|section| section.service.role())
+        .filter(|role| roles.contains(role))
+        .filter_map(|role| Some((role, settings.sqlite_file(role)?)))
+        .filter(|(_, file)| has_postgres || is_replica && !file.exists())
+        .collect();
+    if lacking.is_empty() {
+        return Ok(());
     }
+
+    Err(Advice::from_lines(move |language| {
+        let describe = |(role, file): &(Role, PathBuf)| {
+            text!(
+                language,
+                "cli-recovery-no-database-url",
+                role = role.name(),
+                file = file.display().to_string()
+            )
+        };
+        lacking.iter().map(describe).collect()
+    }))
 }
 
 /// Fails if a database of these roles is missing, or was only partly restored. Creates nothing.
@@ -64,6 +84,7 @@ pub async fn ensure_databases_are_whole(
 ) -> Result<(), Advice> {
     marker::ensure_no_restore_is_unfinished(settings, roles)?;
     marker::ensure_none_has_lost_its_address(settings, roles)?;
+    ensure_none_lacks_its_url(settings, roles)?;
     marker::ensure_none_is_missing(settings, roles).await
 }
 
@@ -84,6 +105,9 @@ pub async fn record_loss(
     database: &Database,
     now: OffsetDateTime,
 ) -> storage::Result<()> {
+    if let Some(service) = settings.find_service(role) {
+        service.skip_lost_numbers(database, now).await?;
+    }
     losses::record(database, role.name(), now).await?;
 
     if Role::Clearance.dependencies().contains(&role)

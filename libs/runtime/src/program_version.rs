@@ -1,8 +1,9 @@
-//! Keeps a program from using data that the operator has marked as too new for it.
+//! Keeps an older program from using data that a newer one has worked on: it would drop the fields
+//! that it does not know.
 
 use tongguan_language::text;
 use tongguan_storage::marks::Mark;
-use tongguan_storage::{self as storage, Database};
+use tongguan_storage::{self as storage, Database, Migrations, On};
 
 use crate::lost_data::Advice;
 use crate::{ComposeError, Role};
@@ -10,7 +11,7 @@ use crate::{ComposeError, Role};
 /// Each part of a version has three digits of the stored number.
 const PART: i64 = 1_000;
 
-fn own_number() -> i64 {
+pub(crate) fn own_number() -> i64 {
     [
         env!("CARGO_PKG_VERSION_MAJOR"),
         env!("CARGO_PKG_VERSION_MINOR"),
@@ -18,6 +19,19 @@ fn own_number() -> i64 {
     ]
     .iter()
     .fold(0, |number, part| number * PART + part.parse().unwrap_or(0))
+}
+
+/// Migrates a database, and returns the migrations of newer versions that it has. SQLite is closed to
+/// older programs at once; on PostgreSQL, their replicas may still serve.
+pub async fn migrate_database(
+    database: &Database,
+    migrations: &Migrations,
+) -> storage::Result<Vec<i64>> {
+    let newer_migrations = storage::migrate(database, migrations).await?;
+    if let On::Sqlite(_) = database {
+        refuse_older_programs(database).await?;
+    }
+    Ok(newer_migrations)
 }
 
 pub(crate) async fn refuse_older_programs(database: &Database) -> storage::Result<()> {

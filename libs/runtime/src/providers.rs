@@ -3,6 +3,8 @@
 use tongguan_access::{Issuer, Role};
 use tongguan_vocabulary::Tenant;
 
+use crate::issuers::IssuerConfig;
+
 /// The roles that act on, or read, the data of every exporter when they belong to an authority's tenant.
 const SUPERVISING_ROLES: [Role; 3] = [Role::LicenceOfficer, Role::CustomsOfficer, Role::Auditor];
 
@@ -11,59 +13,53 @@ pub fn can_grant_supervising_role(roles: &[Role]) -> bool {
     roles.is_empty() || SUPERVISING_ROLES.iter().any(|role| roles.contains(role))
 }
 
-/// Closes an authority's tenant to every identity provider that is not limited to listed tenants, if two or more providers
-/// could issue tokens for that authority's officers. If only one could, it is taken to be the operator's own and keeps that
-/// right.
-pub(crate) fn reserve_authority_tenants(providers: &mut [Issuer], authorities: &[Tenant]) {
-    for authority in authorities {
-        let can_name_officers = |provider: &&Issuer| {
-            can_grant_supervising_role(&provider.limits.roles)
-                && (provider.tenants.is_empty() || provider.tenants.contains(authority))
-        };
-        if providers.iter().filter(can_name_officers).count() < 2 {
-            continue;
-        }
+/// Closes to an identity provider each authority's tenant that its configuration does not name.
+pub(crate) fn close_unnamed_authorities(
+    provider: &mut Issuer,
+    config: &IssuerConfig,
+    authorities: &[Tenant],
+) {
+    let is_named =
+        |authority: &Tenant| config.tenants.iter().any(|name| name == authority.as_str());
 
-        for provider in providers.iter_mut() {
-            if provider.tenants.is_empty() {
-                provider.limits.closed_tenants.push(authority.clone());
-            }
-        }
-    }
+    provider.limits.closed_tenants = authorities
+        .iter()
+        .filter(|authority| !is_named(authority))
+        .cloned()
+        .collect();
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::issuers::{IssuerConfig, KeySetRefresher};
+    use crate::issuers::KeySetRefresher;
 
-    /// Returns for each provider, given by its tenants, whether the tenant `commerce` is closed to it.
-    fn is_closed(tenant_lists: &[&[&str]]) -> Vec<bool> {
-        let to_provider = |tenants: &&[&str]| {
-            let config = IssuerConfig {
-                name: "https://id.example".to_owned(),
-                keys_url: "https://id.example/keys".to_owned(),
-                tenants: tenants.iter().map(ToString::to_string).collect(),
-                ..IssuerConfig::default()
-            };
-            KeySetRefresher::new(&config).unwrap().0
+    /// The tenants, of two authorities and an exporter, that a provider with this list reaches.
+    fn list_reached_tenants(listed: &[&str]) -> Vec<&'static str> {
+        let config = IssuerConfig {
+            name: "https://id.example".to_owned(),
+            keys_url: "https://id.example/keys".to_owned(),
+            tenants: listed.iter().map(ToString::to_string).collect(),
+            ..IssuerConfig::default()
         };
-        let mut providers: Vec<Issuer> = tenant_lists.iter().map(to_provider).collect();
+        let (mut provider, _) = KeySetRefresher::new(&config).unwrap();
 
-        reserve_authority_tenants(&mut providers, &tongguan_access::default_authorities());
+        close_unnamed_authorities(
+            &mut provider,
+            &config,
+            &tongguan_access::default_authorities(),
+        );
 
-        let commerce: Tenant = "commerce".parse().unwrap();
-        providers
-            .iter()
-            .map(|provider| provider.limits.closed_tenants.contains(&commerce))
+        ["acme", "commerce", "customs"]
+            .into_iter()
+            .filter(|name| provider.may_name_tenant(&name.parse().unwrap()))
             .collect()
     }
 
     #[test]
-    fn provider_without_tenant_list_may_issue_authority_tokens_only_if_no_other_provider_can() {
-        assert_eq!(is_closed(&[&[]]), [false]);
-        assert_eq!(is_closed(&[&[], &["acme"]]), [false, false]);
-        assert_eq!(is_closed(&[&[], &["commerce"]]), [true, false]);
-        assert_eq!(is_closed(&[&[], &[]]), [true, true]);
+    fn provider_reaches_an_authority_only_if_it_names_its_tenant() {
+        assert_eq!(list_reached_tenants(&[]), ["acme"]);
+        assert_eq!(list_reached_tenants(&["commerce"]), ["commerce"]);
+        assert_eq!(list_reached_tenants(&["*", "customs"]), ["acme", "customs"]);
     }
 }

@@ -63,6 +63,15 @@ pub trait Service: Send + Sync + 'static {
         Ok(())
     }
 
+    /// Skips the numbers that the service may have given out in the time that its database has lost.
+    async fn skip_lost_numbers(
+        &self,
+        _database: &Database,
+        _now: OffsetDateTime,
+    ) -> storage::Result<()> {
+        Ok(())
+    }
+
     /// Takes back what the service has concluded from a date that was too late.
     async fn handle_clock_set_back(&self, _database: &Database) -> storage::Result<()> {
         Ok(())

@@ -16,16 +16,20 @@ pub enum Mark {
     LossesSettled,
     /// A random number that only the copies of a PostgreSQL database share.
     Identity,
+    /// New events of the gateway get higher numbers than this, because lost events may have had the lower ones.
+    LostEventNumbers,
 }
 
 impl Mark {
-    pub(crate) const fn name(self) -> &'static str {
+    /// Its row in the table `database_marks`.
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Generation => "generation",
             Self::MinimumProgram => "minimum_program",
             Self::ErasedPagesInLog => "erased_pages_in_log",
             Self::LossesSettled => "losses_settled",
             Self::Identity => "identity",
+            Self::LostEventNumbers => "lost_event_numbers",
         }
     }
 

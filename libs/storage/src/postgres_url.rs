@@ -116,6 +116,21 @@ pub(crate) fn server_verification(url: &str) -> Result<ServerVerification> {
     })
 }
 
+/// Refuses an address on the network that leaves TLS to chance: without `sslmode`, any server that
+/// answers gets the password.
+pub(crate) fn ensure_tls_is_chosen(url: &str) -> Result<()> {
+    let is_stated = QueryParameters::parse(url)
+        .get_or_variable(MODE, "PGSSLMODE")
+        .is_some();
+    if is_stated || server_verification(url)? != ServerVerification::Nothing {
+        return Ok(());
+    }
+
+    let problem = "its server is on the network, so it needs the parameter sslmode: add ?sslmode=verify-full, or sslmode=disable \
+                   if nobody else can reach that network";
+    Err(Error::Url(problem.to_owned()))
+}
+
 fn is_local(options: &PgConnectOptions) -> bool {
     let host = options.get_host().trim_matches(['[', ']']);
     let is_loopback = host
@@ -326,6 +341,26 @@ fn split_by_hosts_in_query(url: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn address_beyond_loopback_needs_an_explicit_sslmode() {
+        for (address, is_accepted) in [
+            ("db.example/cars", false),
+            ("localhost,db.example/cars", false),
+            ("localhost/cars?hostaddr=192.0.2.1", false),
+            ("db.example/cars?sslmode=disable", true),
+            ("db.example/cars?sslmode=verify-full", true),
+            ("db.example/cars?sslrootcert=system", true),
+            ("127.0.0.1/cars", true),
+            ("localhost/cars?host=/run/postgresql", true),
+        ] {
+            let outcome = ensure_tls_is_chosen(&format!("postgres://me@{address}"));
+
+            let is_refused =
+                matches!(outcome, Err(Error::Url(problem)) if problem.contains("sslmode"));
+            assert_eq!(is_refused, !is_accepted, "{address}");
+        }
+    }
 
     /// A file that exists wherever the tests run.
     const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml");

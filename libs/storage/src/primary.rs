@@ -15,7 +15,9 @@ use sqlx::{ConnectOptions, Connection as _, Executor as _, Transaction};
 use sqlx_postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx_postgres::{PgConnection, PgPool, Postgres};
 
-use crate::postgres_url::{names_certificate, parse_hosts, with_current_certificates};
+use crate::postgres_url::{
+    ensure_tls_is_chosen, names_certificate, parse_hosts, with_current_certificates,
+};
 use crate::replica_check::ReplicaCheck;
 use crate::statement_timeout::{is_statement_timeout, notify_host_switch};
 use crate::{Config, Error, Result, with_statement_timeout};
@@ -44,6 +46,7 @@ pub fn count_opened_connections() -> u64 {
 
 /// Opens a pool. If the address names several hosts, the pool uses the one that accepts writes.
 pub(crate) async fn connect(config: &Config) -> Result<PgPool> {
+    ensure_tls_is_chosen(&config.url)?;
     let hosts: Vec<_> = parse_hosts(&config.url)?
         .into_iter()
         .map(|host| match &config.application_name {

@@ -54,15 +54,15 @@ struct StoredNumbers {
 }
 
 impl ProcessMark {
-    /// Adds a new row.
-    pub async fn create(pool: &PgPool) -> Result<Self> {
+    /// Adds a new row for a process of this program version.
+    pub async fn create(pool: &PgPool, version: i64) -> Result<Self> {
         const CREATE: &str = concat!(
             "insert into database_marks (name, number) values ($1, ",
             database_time!(),
             ") returning number"
         );
 
-        let name = format!("process/{}", Ids::random().next());
+        let name = format!("process/{version}/{}", Ids::random().next());
         // Unlike `fetch_one`, this waits for the commit.
         let insert = sqlx::query_scalar(CREATE).bind(&name).fetch_all(pool);
         let numbers: Vec<i64> = with_statement_timeout(insert).await?;
@@ -170,6 +170,25 @@ pub async fn settle_losses(database: &Database) -> Result<()> {
     Mark::LossesSettled.raise_to(database, now).await?;
     with_statement_timeout(sqlx::query(DELETE).bind(now).execute(pool)).await?;
     Ok(())
+}
+
+/// The lowest program version of the processes that have raised their number lately. Rows of 0.7.0
+/// and earlier name no version, and count as 0.
+pub async fn find_oldest_running_version(pool: &PgPool) -> Result<Option<i64>> {
+    const MAX_SILENCE_MILLISECONDS: i64 = 10_000;
+    const RUNNING: &str = concat!(
+        "select name from database_marks where name like 'process/%' and number > ",
+        database_time!(),
+        " - $1"
+    );
+
+    let read = sqlx::query_scalar(RUNNING)
+        .bind(MAX_SILENCE_MILLISECONDS)
+        .fetch_all(pool);
+    let names: Vec<String> = with_statement_timeout(read).await?;
+
+    let version_in = |name: &String| name.split('/').nth(1)?.parse().ok();
+    Ok(names.iter().map(|name| version_in(name).unwrap_or(0)).min())
 }
 
 /// True if a process serves this PostgreSQL database. Finding out takes some seconds.

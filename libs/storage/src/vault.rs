@@ -175,6 +175,21 @@ impl Vault {
         plaintext: &[u8],
         at: OffsetDateTime,
     ) -> Result<()> {
+        self.update(tx, tenant, person, at, |_| Ok(plaintext.to_vec()))
+            .await
+    }
+
+    /// Like [`Self::put`], with data that `change` makes of the stored ones. No access is recorded,
+    /// because they are shown to nobody.
+    pub async fn update(
+        &self,
+        tx: &mut Tx,
+        tenant: &Tenant,
+        person: Uuid,
+        at: OffsetDateTime,
+        change: impl FnOnce(Option<Vec<u8>>) -> Result<Vec<u8>>,
+    ) -> Result<()> {
+        const READ: &str = "select sealed from vault_records where tenant_id = $1 and person = $2";
         // The update locks the row, so that two writers of one new person agree on its key.
         const LOCK_PERSON: &str = "insert into vault_persons (tenant_id, person, created_at) values ($1, $2, $3) \
                               on conflict (tenant_id, person) do update set created_at = vault_persons.created_at returning wrapped_key, master";
@@ -192,7 +207,16 @@ impl Vault {
 
         let key_context = associated_data_for(tenant.as_str(), person, "key");
         let masters = &self.0.masters;
+        let mut earlier = None;
         let key = if let (Some(wrapped), master) = stored {
+            let sealed: Option<Vec<u8>> = on!(&mut *tx, |connection| sqlx::query_scalar(READ)
+                .bind(tenant.as_str())
+                .bind(person)
+                .fetch_optional(&mut **connection)
+                .await)?;
+            earlier = sealed
+                .map(|sealed| self.unseal(tenant, person, master.as_deref(), &wrapped, &sealed))
+                .transpose()?;
             masters.unwrap(&key_context, master.as_deref(), &wrapped)?
         } else {
             let key = generate_key()?;
@@ -208,7 +232,7 @@ impl Vault {
 
         let sealed = Sealer::new(&key)?.seal(
             &associated_data_for(tenant.as_str(), person, "record"),
-            plaintext,
+            &change(earlier)?,
         )?;
         execute!(&mut *tx, |connection| sqlx::query(STORE)
             .bind(tenant.as_str())

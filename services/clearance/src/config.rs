@@ -169,14 +169,13 @@ impl Config {
         !self.keys.is_empty() || !self.pkcs11.module.is_empty()
     }
 
-    /// Rejects an address that phones cannot open, because it is printed on every certificate. Plain `http://` is accepted, so
-    /// that existing configurations keep working.
+    /// Rejects an address that phones cannot open safely, because it is printed on every certificate.
     pub(crate) fn validate_verification_page_url(&self) -> Result<(), Error> {
         const MAX_URL_BYTES: usize = 200;
 
         let page = self.verification_page.trim();
-        let is_web_address = page.starts_with("https://") || page.starts_with("http://");
-        if !page.is_empty() && (!is_web_address || page.len() > MAX_URL_BYTES) {
+        let is_safe = page.starts_with("https://") || is_plain_http_to_this_machine(page);
+        if !page.is_empty() && (!is_safe || page.len() > MAX_URL_BYTES) {
             return Err(Error::VerificationPage {
                 page: page.to_owned(),
             });
@@ -197,14 +196,14 @@ impl Config {
     }
 }
 
-/// True if others on the network can change this page, because it is sent over `http://` from another machine.
-pub(crate) fn is_insecure_page_url(page: &str) -> bool {
+/// Anybody on the network could change a page that another machine sends over `http://`.
+fn is_plain_http_to_this_machine(page: &str) -> bool {
     let is_local = page.parse::<reqwest::Url>().is_ok_and(|url| {
         let host = url.host_str().unwrap_or_default();
         let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
         host == "localhost" || address.is_ok_and(|address| address.is_loopback())
     });
-    page.starts_with("http://") && !is_local
+    page.starts_with("http://") && is_local
 }
 
 /// A PKCS#11 token. Without a module, all keys are files.
@@ -267,16 +266,22 @@ mod tests {
     }
 
     #[test]
-    fn verification_page_must_be_a_short_web_address() {
+    fn verification_page_must_be_a_short_and_safe_web_address() {
         for page in [
             "",
             "https://example.org/verify",
-            "http://example.org/verify",
+            "http://localhost:8080/verify",
+            "http://[::1]:8080/verify",
         ] {
             assert!(check_page(page).is_ok(), "{page}");
         }
         let long = format!("https://example.org/{}", "v".repeat(200));
-        for page in ["example.org/verify", "ftp://example.org", &long] {
+        for page in [
+            "example.org/verify",
+            "http://example.org/verify",
+            "ftp://example.org",
+            &long,
+        ] {
             let refused = check_page(page).unwrap_err().to_string();
             for part in ["clearance.service.verification_page", page, "https://"] {
                 assert!(refused.contains(part), "{refused}");
@@ -285,18 +290,15 @@ mod tests {
     }
 
     #[test]
-    fn only_plain_http_to_another_host_is_insecure() {
-        for page in ["http://example.org/verify", "http://192.0.2.1:8080"] {
-            assert!(is_insecure_page_url(page), "{page}");
-        }
-        for page in [
-            "",
-            "https://example.org/verify",
-            "http://localhost:8080/verify",
-            "http://127.0.0.1:8080/verify",
-            "http://[::1]:8080/verify",
+    fn certificate_names_the_console_only_at_a_safe_address() {
+        for (console, page) in [
+            ("https://example.org/", "https://example.org/console/verify"),
+            ("http://192.0.2.1:8080", ""),
         ] {
-            assert!(!is_insecure_page_url(page), "{page}");
+            assert_eq!(
+                Config::default().with_console_at(console).verification_page,
+                page
+            );
         }
     }
 }

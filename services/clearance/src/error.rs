@@ -160,7 +160,9 @@ pub enum Error {
         vin: Vin,
     },
     /// The caller is not the exporter of record.
-    #[error("only the exporter of record {exporter} may do this (谁出口谁申领)")]
+    #[error(
+        "only the exporter of record {exporter} may do this (谁出口谁申领): use a token whose claim `org` names it"
+    )]
     NotExporterOfRecord {
         /// Its unified social credit code.
         exporter: String,

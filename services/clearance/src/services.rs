@@ -26,7 +26,7 @@ use crate::certificates::service::Certificates;
 use crate::certificates::service::verified::Verifications;
 use crate::certificates::store::CertificateStore;
 use crate::certificates::store::log::LogStore;
-use crate::config::{self, Config};
+use crate::config::Config;
 use crate::error::Error;
 use crate::licences::service::Licences;
 use crate::licences::store::LicenceStore;
@@ -93,14 +93,6 @@ impl Services {
         let manufacturers = Manufacturers::read(&config.manufacturers)?;
 
         config.validate_verification_page_url()?;
-        let page = config.verification_page.trim();
-        if config::is_insecure_page_url(page) {
-            tracing::warn!(
-                page,
-                "clearance.service.verification_page should begin with https://: anyone on the network can change a page \
-                 that is sent over http://, and so show a false result"
-            );
-        }
 
         let peers = PeerClients::new(&config, manufacturers, peers, access);
         let archive = DocumentArchive::new(&config)?;

@@ -329,7 +329,6 @@ mod tests {
             origin: String::new(),
             headers: HeaderMap::new(),
             peer: None,
-            https_mode: crate::strict_https::HttpsMode::Lenient,
             is_demo: false,
         };
         Api::new(gateway).client_for(&request, "")

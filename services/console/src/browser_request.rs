@@ -8,13 +8,12 @@ use http_body_util::{BodyExt as _, Limited};
 
 use crate::address::{self, Address as _, safe_redirect_target};
 use crate::locale::{Language, Locale};
-use crate::strict_https::HttpsMode;
 use crate::{ConsoleState, Peer};
 
 /// The cookie that holds the session.
 pub(crate) const SESSION_COOKIE: &str = "tongguan_session";
 /// Browsers accept a cookie with this prefix only over HTTPS and from its own host, never from a neighbouring subdomain.
-pub(crate) const HOST_PREFIX: &str = "__Host-";
+const HOST_PREFIX: &str = "__Host-";
 /// The cookie that remembers the chosen language.
 pub(crate) const LANGUAGE_COOKIE: &str = "tongguan_language";
 /// The parameter with which a form changes the language while it is sent.
@@ -60,13 +59,12 @@ pub(crate) struct BrowserRequest {
     pub(crate) headers: HeaderMap,
     /// Address of the browser.
     pub(crate) peer: Option<Peer>,
-    pub(crate) https_mode: HttpsMode,
     pub(crate) is_demo: bool,
 }
 
 impl BrowserRequest {
     /// Reads the query, the session token and the language from a request's head.
-    pub(crate) async fn new(console: &ConsoleState, parts: &Parts) -> Self {
+    pub(crate) fn new(console: &ConsoleState, parts: &Parts) -> Self {
         let query = parts.uri.query().unwrap_or_default();
         let headers = parts.headers.clone();
 
@@ -86,24 +84,15 @@ impl BrowserRequest {
             origin: public_origin(console, parts),
             peer: parts.extensions.get().cloned(),
             headers,
-            https_mode: HttpsMode::Lenient,
             is_demo: console.config.is_demo,
         };
 
         request.language = request.chosen_language().unwrap_or(request.language);
-        request.load_https_mode(console).await;
         request.token = request
             .host_cookie(SESSION_COOKIE)
             .and_then(|value| console.sealer.decode_session(value))
             .unwrap_or_default();
         request
-    }
-
-    pub(crate) async fn load_https_mode(&mut self, console: &ConsoleState) {
-        if self.is_https() {
-            let gateway = console.api.client_for(self, "");
-            self.https_mode = console.https_mode.load(&gateway).await;
-        }
     }
 
     /// The language to which this request changes.
@@ -150,11 +139,13 @@ impl BrowserRequest {
 
     /// The value of a cookie that [`crate::page::set_host_cookie`] has set.
     pub(crate) fn host_cookie(&self, name: &str) -> Option<&str> {
-        let without_prefix = self
-            .cookie(name)
-            .filter(|_| self.https_mode != HttpsMode::Strict);
-        self.cookie(&format!("{HOST_PREFIX}{name}"))
-            .or(without_prefix)
+        self.cookie(&self.name_host_cookie(name))
+    }
+
+    /// The name of a cookie that signs somebody in: over HTTPS, it has [`HOST_PREFIX`].
+    pub(crate) fn name_host_cookie(&self, name: &str) -> String {
+        let prefix = if self.is_https() { HOST_PREFIX } else { "" };
+        format!("{prefix}{name}")
     }
 
     /// True if the browser uses HTTPS; cookies are then marked `Secure`.

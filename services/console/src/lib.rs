@@ -39,7 +39,6 @@ mod routes;
 mod rules;
 mod scan;
 mod session;
-mod strict_https;
 mod texts;
 mod url_encoding;
 mod user;
@@ -98,7 +97,6 @@ pub(crate) struct ConsoleState {
     names: pages::MarketNameCache,
     /// True if the port uses TLS.
     tls: bool,
-    https_mode: strict_https::HttpsModeCache,
 }
 
 impl Console {
@@ -113,7 +111,6 @@ impl Console {
             list_cache: ListCache::default(),
             names: pages::MarketNameCache::default(),
             tls,
-            https_mode: strict_https::HttpsModeCache::default(),
             config,
         };
         Ok(Self(pages::router(Arc::new(state))))

@@ -58,8 +58,8 @@ pub(crate) async fn read_browser_request(
     if let Some(SentUri(uri)) = parts.extensions.remove() {
         parts.uri = uri;
     }
-    let request = BrowserRequest::new(&console, &parts).await;
-    let https_mode = request.https_mode;
+    let request = BrowserRequest::new(&console, &parts);
+    let is_https = request.is_https();
     let has_long_address = parts
         .uri
         .query()
@@ -67,7 +67,13 @@ pub(crate) async fn read_browser_request(
 
     let mut response =
         check_and_handle(console, request, Request::from_parts(parts, body), next).await;
-    https_mode.add_hsts(response.headers_mut());
+    if is_https {
+        // One year. Subdomains are left out, because they may belong to others.
+        response.headers_mut().insert(
+            header::STRICT_TRANSPORT_SECURITY,
+            HeaderValue::from_static("max-age=31536000"),
+        );
+    }
     if has_long_address {
         response.headers_mut().insert(
             header::REFERRER_POLICY,

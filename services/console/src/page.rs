@@ -10,14 +10,13 @@ use tongguan_rpc::MemoryExhausted;
 
 use crate::address::{self, Address as _, Url};
 use crate::api::{ApiError, ApiRefusal};
-use crate::browser_request::{BrowserRequest, HOST_PREFIX, PAGE_FIELD, SESSION_COOKIE};
+use crate::browser_request::{BrowserRequest, PAGE_FIELD, SESSION_COOKIE};
 use crate::content::content_response;
 use crate::form::{MAX_UPLOAD_BYTES, describe_size_limit};
 use crate::locale::Locale;
 use crate::navigation::{self, Section};
 use crate::pages::selection::Portion;
 use crate::session::random_secret;
-use crate::strict_https::HttpsMode;
 use crate::texts::text;
 use crate::user::User;
 
@@ -153,7 +152,7 @@ pub(crate) fn set_cookie(
     set_cookie_for_path(response, request, "/", name, value, lifetime_hours);
 }
 
-/// Like [`set_cookie`], for a cookie that signs somebody in. It has [`HOST_PREFIX`] if browsers are held to HTTPS.
+/// Like [`set_cookie`], for a cookie that signs somebody in.
 pub(crate) fn set_host_cookie(
     response: &mut Response<Body>,
     request: &BrowserRequest,
@@ -161,17 +160,8 @@ pub(crate) fn set_host_cookie(
     value: &str,
     lifetime_hours: u32,
 ) {
-    let prefixed = format!("{HOST_PREFIX}{name}");
-    let (name, other_name) = match request.https_mode {
-        HttpsMode::Lenient => (name, prefixed.as_str()),
-        HttpsMode::Transition | HttpsMode::Strict => (prefixed.as_str(), name),
-    };
-
-    set_cookie(response, request, name, value, lifetime_hours);
-    // The policy has changed since the browser got that cookie, which would otherwise outlast a sign-out.
-    if request.cookie(other_name).is_some() {
-        set_cookie(response, request, other_name, "", 0);
-    }
+    let name = request.name_host_cookie(name);
+    set_cookie(response, request, &name, value, lifetime_hours);
 }
 
 /// Like [`set_cookie`], for a cookie that the browser sends only to this path.

@@ -123,7 +123,7 @@ impl RateUpdate {
 }
 
 /// Names the rates of a table that are far from the last ones; `None` if there are none.
-pub fn describe_jumps(table: &RateTable, last_rates: &Rates) -> Option<String> {
+pub(crate) fn describe_jumps(table: &RateTable, last_rates: &Rates) -> Option<String> {
     let descriptions: Vec<_> = last_rates
         .find_jumps(table)
         .iter()

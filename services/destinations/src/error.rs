@@ -101,6 +101,9 @@ pub enum Error {
         "{0} cannot publish packs or exchange rates, which apply to every tenant; only the tenants in `editors` can"
     )]
     TenantMayNotPublish(Tenant),
+    /// A bank's file has rates that are far from those in use.
+    #[error("rates are far from those in use ({0}); if they are right, set accept_jumps")]
+    RatesJump(String),
     /// The request has invalid fields.
     #[error(transparent)]
     Invalid(#[from] Invalid),
@@ -134,6 +137,7 @@ impl Error {
             Self::VersionNotRising { .. } | Self::EffectiveNotRising { .. } => {
                 ErrorReason::PackVersionNotRising
             }
+            Self::RatesJump(_) => ErrorReason::RatesJump,
             Self::NoticeTooShort(_) => ErrorReason::NoticeTooShort,
             Self::ImpactReportMissing(_) => ErrorReason::ImpactReportMissing,
             Self::ImpactReportEmpty(_) => ErrorReason::ImpactReportEmpty,
@@ -171,6 +175,7 @@ impl Failure for Error {
                 ("scheduled", scheduled.clone()),
                 ("rules", rules.join(",")),
             ],
+            Self::RatesJump(jumps) => vec![("jumps", jumps.clone())],
             Self::NoticeTooShort(earliest) => {
                 vec![("earliest", earliest.unix_timestamp().to_string())]
             }

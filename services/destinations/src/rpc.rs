@@ -86,7 +86,9 @@ impl DestinationRules for GrpcHandlers {
         let caller = caller(&request)?;
         let table = wire::decode_rate_file(request.get_ref())?;
 
-        self.service.load_exchange_rates(&caller, &table).await?;
+        self.service
+            .load_exchange_rates(&caller, &table, request.get_ref().accept_jumps)
+            .await?;
         Ok(Response::new(describe_rate_table(&table)))
     }
 

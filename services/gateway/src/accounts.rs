@@ -5,7 +5,6 @@
 
 pub(crate) mod domain;
 pub(crate) mod peers;
-pub(crate) mod policy;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod session_exchange;

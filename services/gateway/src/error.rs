@@ -167,10 +167,10 @@ pub enum Error {
         /// The oldest valid cursor.
         oldest: u64,
     },
-    /// A cursor is beyond the end of the log.
+    /// The log has no event with the number of a cursor.
     #[error(
-        "the cursor {after} is beyond the newest event, {newest}: the log was restored from an older copy, or the cursor belongs \
-         to another log"
+        "the log has no event {after}: it was restored from an older copy, or the cursor belongs to another log; go on from \
+         {newest}, and skip the ids that you know"
     )]
     CursorAhead {
         /// The requested cursor.

@@ -28,7 +28,6 @@ mod unix_micros;
 mod version;
 
 pub use accounts::domain::AccountError;
-pub use accounts::policy::SignInPolicy;
 pub use accounts::service::OperatorAccounts;
 pub use config::{
     Config, NatsConfig, ParseQuotaMultiplierError, Quota, Quotas, SignInConfig,

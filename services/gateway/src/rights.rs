@@ -1,6 +1,6 @@
 //! Decides on whose accounts, events, webhooks, jobs and keys a caller acts. A scope only says which kind of call it may make.
 
-use tongguan_access::{Caller, Role};
+use tongguan_access::{Caller, NO_COMPANY, Role};
 use tongguan_vocabulary::evidence;
 
 /// The party to which the caller is limited in the gateway. An integrator that is no exporter looks after the events, webhooks,
@@ -27,7 +27,7 @@ pub(crate) fn would_reach_beyond_company(caller: &Caller, roles: &[Role]) -> boo
         .any(|party_of| party_of(caller).is_some() && party_of(&colleague).is_none())
 }
 
-/// The owner under which the caller's jobs, webhooks and logged requests are stored, and by which it finds them and its events.
+/// The owner under which the caller's webhooks and logged requests are stored, and by which it finds them and its events.
 /// Empty for a caller who acts for the whole tenant.
 pub(crate) fn owner_key(caller: &Caller) -> String {
     match party_in_gateway(caller) {
@@ -38,17 +38,27 @@ pub(crate) fn owner_key(caller: &Caller) -> String {
     }
 }
 
+/// The owner of the caller's jobs and catalogue of models; `None` if it reaches those of the whole
+/// tenant. A caller that lacks a company shares those of no company, whose owner is empty.
+pub(crate) fn owner_of_checks(caller: &Caller) -> Option<String> {
+    match owner_key(caller).as_str() {
+        "" => None,
+        NO_COMPANY => Some(String::new()),
+        key => Some(key.to_owned()),
+    }
+}
+
 /// True if the caller administers the people of this company who work in this region.
 ///
-/// Only the operator, and a token without an organisation, act in every company. An administrator abroad acts only in its own
-/// region, or a password reset would give it a session outside the rules for data abroad.
+/// The operator acts in every company, and so does a token without an organisation that is neither an
+/// exporter's nor an agent's. An administrator abroad acts only in its own region, or a password reset
+/// would give it a session outside the rules for data abroad.
 pub(crate) fn administers(caller: &Caller, company: &str, region: Option<&str>) -> bool {
-    let is_own_company = caller.has_role(Role::Operator)
-        || caller
-            .organisation
-            .as_deref()
-            .is_none_or(|own| own == company);
-
+    let is_own_company = match caller.organisation.as_deref() {
+        _ if caller.has_role(Role::Operator) => true,
+        Some(own) => own == company,
+        None => !caller.lacks_company(),
+    };
     let own_region = caller.region.as_deref();
     let is_abroad = own_region.is_some_and(is_outside_mainland_china);
     is_own_company && (!is_abroad || own_region == region)
@@ -61,7 +71,7 @@ pub(crate) fn supervises_bodies(caller: &Caller) -> bool {
 
 /// True if the caller sees and revokes an API key that acts for this organisation.
 pub(crate) fn manages_key(caller: &Caller, organisation: Option<&str>) -> bool {
-    party_in_gateway(caller).is_none() || caller.can_see_party(organisation.unwrap_or_default())
+    party_in_gateway(caller).is_none() || caller.can_see_party(organisation.unwrap_or(NO_COMPANY))
 }
 
 /// True if the records of a vehicle count in a readiness check by this exporter, or by another kind of caller. An exporter may

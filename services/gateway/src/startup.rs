@@ -2,11 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
+use time::OffsetDateTime;
 use tongguan_runtime::lost_data::keys::EncryptionKeyConfig;
 use tongguan_runtime::{ComposeError, Role, RunningService, Service, StartContext, async_trait};
 use tongguan_storage::seal::{KEY_BYTES, Sealer};
-use tongguan_storage::{Database, Migrations};
+use tongguan_storage::{self as storage, Database, Migrations};
 
+use crate::events::store::lost_numbers::skip_lost_event_numbers;
 use crate::{Config, Peers, can_decrypt_webhook_secrets};
 
 #[async_trait]
@@ -36,6 +38,14 @@ impl Service for Config {
             context.tasks,
         );
         RunningService::from_result(self.role(), serving.await)
+    }
+
+    async fn skip_lost_numbers(
+        &self,
+        database: &Database,
+        now: OffsetDateTime,
+    ) -> storage::Result<()> {
+        skip_lost_event_numbers(database, now).await
     }
 
     fn fill_default_paths(&mut self, data_folder: &Path) {

@@ -37,7 +37,7 @@ pub(crate) use mandate::MandateTerms;
 pub(crate) use notice::Notice;
 pub(crate) use odometer_reading::{OdometerReading, ReadingSource};
 pub(crate) use other_tenants::{CrossTenantDuplicates, OtherTenantRecords};
-pub(crate) use owner::Owner;
+pub(crate) use owner::{Owner, OwnerEntries};
 pub(crate) use party::{Party, PartyRole};
 pub(crate) use prohibition::ExportProhibition;
 pub(crate) use provenance::{FieldCorrection, Provenance};

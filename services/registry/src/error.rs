@@ -33,7 +33,7 @@ pub enum Error {
     #[error("rows before this message are missing: continue the import with row {0}")]
     ImportGap(u64),
     /// The vehicle has no recorded owner.
-    #[error("vehicle {} has no recorded owner", .0.as_str())]
+    #[error("vehicle {} has no recorded owner that you may read", .0.as_str())]
     NoOwner(Vin),
     /// The vault has no person with this id.
     #[error("there is no such person")]

@@ -6,6 +6,7 @@
 pub(crate) mod automatic;
 mod error;
 pub mod missing_evidence;
+pub(crate) mod place;
 mod restore;
 pub(crate) mod schedule;
 mod verify;
@@ -439,6 +440,10 @@ pub(crate) async fn open_and_migrate(
     role: Role,
 ) -> tongguan_storage::Result<tongguan_storage::Database> {
     let database = tongguan_storage::connect(&settings.database(role)).await?;
-    tongguan_storage::migrate(&database, &settings.service(role).migrations()).await?;
+    tongguan_runtime::program_version::migrate_database(
+        &database,
+        &settings.service(role).migrations(),
+    )
+    .await?;
     Ok(database)
 }

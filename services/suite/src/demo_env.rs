@@ -121,7 +121,7 @@ impl DemoEnv {
 
         let suite = &self.started.suite;
         let grant =
-            Grant::new(self.tenant.clone(), "marketplace").role(tongguan_access::Role::Exporter);
+            Grant::new(self.tenant.clone(), "marketplace").role(tongguan_access::Role::Integrator);
         let gateway = suite
             .routes
             .get(export_readiness_server::SERVICE_NAME)?

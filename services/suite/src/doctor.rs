@@ -8,7 +8,6 @@ mod peers;
 mod privileges;
 mod programs;
 pub(crate) mod rules;
-mod sign_in;
 mod tls;
 
 use std::time::{Duration, Instant};
@@ -185,7 +184,6 @@ async fn check_role(
         findings.extend(external_systems::check_document_bucket(settings, language).await);
     }
     if role == Role::Gateway {
-        findings.extend(sign_in::check_sign_in_policy(settings, language).await);
         for address in &settings.gateway.service.nats.servers {
             findings.push(external_systems::check_nats_broker(settings, address, language).await);
         }

@@ -15,6 +15,7 @@ use tongguan_storage as storage;
 use tongguan_vocabulary::Tenant;
 
 use crate::backup::automatic::BackupFolder;
+use crate::backup::place;
 use crate::program_name::program_name;
 use crate::{Role, lost_data};
 
@@ -65,8 +66,7 @@ pub struct Settings {
 pub struct BackupSettings {
     /// True makes a copy each day, and before a migration.
     pub automatic: bool,
-    /// Folder of the copies, best on another disk. Empty means `data-backups` beside the default data folder, or `backups` inside
-    /// any other.
+    /// Folder of the copies, best on another disk. Empty means a folder beside the data folder, such as `data-backups`.
     pub folder: PathBuf,
 }
 
@@ -143,15 +143,14 @@ impl Settings {
         self.data.folder.join("rates")
     }
 
-    /// Folder of the automatic backups. A configured data folder may be the only place where the process can write.
+    /// Folder of the automatic backups: the configured one, or else the one beside the data folder. If
+    /// that is unusable, they stay inside the data folder.
     pub fn backup_folder(&self) -> PathBuf {
         if !self.backup.folder.as_os_str().is_empty() {
-            self.backup.folder.clone()
-        } else if self.data.folder == DataSettings::default().folder {
-            PathBuf::from("data-backups")
-        } else {
-            self.inner_backup_folder()
+            return self.backup.folder.clone();
         }
+        place::find_usable_folder_beside(&self.data.folder)
+            .unwrap_or_else(|| self.inner_backup_folder())
     }
 
     /// The folder of backups inside the data folder. It also takes the copy before a migration if the usual folder fails.

@@ -1,4 +1,4 @@
-//! The rules for passwords and sessions, with and without a strict set-up.
+//! The rules for passwords and sessions.
 
 use serde_json::json;
 use time::Duration;
@@ -16,25 +16,24 @@ const WEAK_PASSWORDS: [&str; 5] = [
 ];
 
 on_both_databases!(
-    strict_set_up_refuses_weak_passwords_wherever_one_is_chosen,
-    idle_session_ends_after_a_strict_set_up,
-    released_set_up_keeps_its_short_password_and_its_idle_session,
+    weak_password_is_refused_wherever_one_is_chosen,
+    idle_session_ends_after_an_hour,
 );
 
-async fn set_up(installation: &Installation, password: &str, is_strict: bool) -> ApiResult {
+async fn set_up(installation: &Installation, password: &str) -> ApiResult {
     let request = json!({
         "secret": installation.set_up_secret().await, "companyCode": COMPANY_CODE, "companyName": COMPANY_NAME,
-        "login": "boss", "password": password, "strictSignIn": is_strict,
+        "login": "boss", "password": password,
     });
     installation.post("", "/v1/accounts:setUp", request).await
 }
 
-async fn strict_set_up_refuses_weak_passwords_wherever_one_is_chosen(installation: &Installation) {
+async fn weak_password_is_refused_wherever_one_is_chosen(installation: &Installation) {
     for password in WEAK_PASSWORDS {
-        let refusal = set_up(installation, password, true).await;
+        let refusal = set_up(installation, password).await;
         assert_eq!(refusal.unwrap_err(), "INVALID_FIELDS", "{password}");
     }
-    let boss = Person::of(set_up(installation, PASSWORD, true).await);
+    let boss = Person::of(set_up(installation, PASSWORD).await);
     let invitation = installation
         .invite(&boss.session, json!({ "roles": ["exporter"] }))
         .await
@@ -77,8 +76,8 @@ async fn strict_set_up_refuses_weak_passwords_wherever_one_is_chosen(installatio
     }
 }
 
-async fn idle_session_ends_after_a_strict_set_up(installation: &Installation) {
-    let at_work = Person::of(set_up(installation, PASSWORD, true).await);
+async fn idle_session_ends_after_an_hour(installation: &Installation) {
+    let at_work = Person::of(set_up(installation, PASSWORD).await);
     let forgotten = Person::of(installation.sign_in("boss", PASSWORD).await);
     let clock = &installation.roles.clock;
 
@@ -90,18 +89,4 @@ async fn idle_session_ends_after_a_strict_set_up(installation: &Installation) {
 
     clock.advance(Duration::minutes(60));
     assert!(!installation.is_signed_in(&at_work).await);
-}
-
-async fn released_set_up_keeps_its_short_password_and_its_idle_session(
-    installation: &Installation,
-) {
-    let boss = Person::of(set_up(installation, "1234567890", false).await);
-
-    installation.roles.clock.advance(Duration::hours(11));
-
-    assert!(installation.is_signed_in(&boss).await);
-    assert_eq!(
-        installation.get("", "/v1/signInPolicy").await.unwrap(),
-        json!({})
-    );
 }

@@ -227,20 +227,9 @@ fn server_with_a_public_url_prints_no_set_up_link_but_the_set_up_command_does() 
 }
 
 #[tokio::test]
-async fn set_up_in_the_console_turns_on_what_doctor_recommends() {
+async fn set_up_form_says_why_a_password_is_too_weak() {
     let folder = TempFolder::fresh();
     let program = Program::start(&folder.0, &[]);
-    let run_doctor = || {
-        let (_, output) = run_to_end(tongguan_command(&folder.0).args(["doctor", "gateway"]));
-        let finding = output
-            .lines()
-            .find(|line| line.contains("passwords and sessions"));
-        finding.unwrap().to_owned()
-    };
-    assert!(
-        run_doctor()
-            .ends_with("set strict_passwords = true, idle_minutes = 60, strict_https = true")
-    );
 
     let set_up = program.link.path();
     for (password, advice) in [
@@ -259,7 +248,6 @@ async fn set_up_in_the_console_turns_on_what_doctor_recommends() {
     }
     cookie_of(&program.submit("", set_up, &set_up_form(COMPANY_CODE)).await);
 
-    assert!(run_doctor().starts_with("ok"), "{}", run_doctor());
     drop(program);
     folder.remove();
 }

@@ -1,4 +1,5 @@
-//! Each car keeps the sums of the last release. `tests/released/cost_sheets.py` recorded them.
+//! Each car keeps the sums of the last release, unless its sheet has a doubtful row.
+//! `tests/released/cost_sheets.py` recorded them.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -43,11 +44,16 @@ async fn car_keeps_the_sums_of_the_last_release() {
         assert_eq!(sheet.sums.len(), recording.cars.len(), "{text}");
 
         for (car, recorded_sums) in recording.cars.iter().zip(&sheet.sums) {
-            let request = json!({ "facts": car, "markets": ["AE"], "costs": { "text": text } });
+            let request = json!({ "facts": car, "markets": ["AE"], "costs": { "text": text, "seller": true } });
             let response = suite.post(&seller, "/v1/charges:estimate", request).await;
 
-            let sums = format_sums(&response["estimates"][0]["price"]);
-            assert_eq!(&sums, recorded_sums, "{text}\n{car}");
+            let price = &response["estimates"][0]["price"];
+            if price["gap"] == "PRICE_GAP_DOUBTFUL_COSTS" {
+                assert!(response["costWarnings"][0].is_string(), "{text}");
+                assert_eq!(format_sums(price), None, "{text}");
+            } else {
+                assert_eq!(&format_sums(price), recorded_sums, "{text}\n{car}");
+            }
         }
     }
     suite.stop().await;

@@ -17,6 +17,10 @@ const INTENDED_BREAKS: &[IntendedBreak] = &[
         name: "`BatchFileCases`",
         difference: "POST /v1/cases:batchFile was",
     },
+    IntendedBreak {
+        name: "`UpdateContract` without `update_mask`",
+        difference: "POST /v1/contracts/*:update was 400, is 404",
+    },
 ];
 
 /// True if the list explains this difference between a recorded answer and today's.

@@ -53,6 +53,9 @@ impl Platform {
         let request = json!({ "caseIds": [case_id], "values": values });
         self.try_post(person, "/v1/papers:setValues", request).await;
 
+        let request = json!({ "kind": "invoice", "caseIds": [case_id] });
+        self.try_post(person, "/v1/papers:issue", request).await;
+
         let path = format!("/v1/papers/invoice?caseIds={case_id}");
         let response = self.send(person, Method::GET, &path, Vec::new()).await;
         let content = response.bytes().await.unwrap();

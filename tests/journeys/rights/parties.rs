@@ -1,7 +1,7 @@
 //! The parties around the exporter of the sample car to Kazakhstan, and the calls that several tests make.
 
 use serde_json::{Value, json};
-use tongguan_access::Role;
+use tongguan_access::{NO_COMPANY, Role};
 
 use crate::platform::{
     EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, person, sample_car, text,
@@ -25,6 +25,11 @@ pub(super) const NAMESAKE_BODY: Person =
 /// The body that the rival invited.
 pub(super) const RIVALS_BODY: Person =
     person("demo", "chu", Role::InspectionBody).of(OTHER_COMPANY);
+/// An exporter and an agent whose tokens lack the claim `org`.
+pub(super) const EXPORTER_WITHOUT_COMPANY: Person =
+    person("demo", "shen", Role::Exporter).of(NO_COMPANY);
+pub(super) const AGENT_WITHOUT_COMPANY: Person =
+    person("demo", "han", Role::MarketplaceAgent).of(NO_COMPANY);
 pub(super) const OWN_CUSTOMS: Person = person("demo", "zheng", Role::CustomsOfficer);
 
 /// The people of another tenant, whose exporter claims the holder's credit code.

@@ -3,8 +3,11 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use tongguan_access::Role;
+use tongguan_vocabulary::Vin;
 
-use super::parties::{AGENT, HOLDER_CODE, OWN_CUSTOMS, RIVAL, RIVAL_CODE, RIVALS_BODY};
+use super::parties::{
+    AGENT, EXPORTER_WITHOUT_COMPANY, HOLDER_CODE, OWN_CUSTOMS, RIVAL, RIVAL_CODE, RIVALS_BODY,
+};
 use crate::platform::{
     AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, names_rule, permission, refusal_of, text,
 };
@@ -158,38 +161,61 @@ async fn only_an_officer_of_the_whole_tenant_opens_an_invited_body_to_all() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn exporter_reads_the_owner_of_an_agents_car_only_if_the_agent_hands_it_over() {
-    for (recorder, expected) in [(RIVAL, Value::Null), (AGENT, json!("试验用户甲"))] {
-        let platform = Platform::with_certified_car().await;
+async fn exporter_reads_an_owner_only_if_the_author_or_an_officer_gave_it_the_car() {
+    let platform = Platform::with_certified_car().await;
+    let staff = EXPORTER_WITHOUT_COMPANY;
+    let read_phone = async |reader, vin: &str| {
+        let path = format!("/v1/vehicles/{vin}:readOwner");
+        let purpose = json!({ "purpose": "licence application" });
+        platform.try_post(reader, &path, purpose).await["owner"]["phone"].take()
+    };
+    let cases = [
+        (RIVAL, None, true),
+        (AGENT, Some(RIVAL), false),
+        (AGENT, Some(AGENT), true),
+        (OWN_OFFICER, None, false),
+        (OWN_OFFICER, Some(RIVAL), false),
+        (OWN_OFFICER, Some(AGENT), false),
+        (OWN_OFFICER, Some(OWN_OFFICER), true),
+        (staff, Some(staff), true),
+        (staff, None, false),
+    ];
+    let vin_of = |index: usize| {
+        let vin: Vin = format!("LSVWY4180KN24610{index}").parse().unwrap();
+        vin.with_check_digit().to_string()
+    };
+
+    // Each author names the same person, with a phone number of its own.
+    for (index, (author, recorder, _)) in cases.into_iter().enumerate() {
         let mut vehicle = platform.car["vehicle"].clone();
-        vehicle["vin"] = json!(OTHER_VIN);
+        vehicle["vin"] = json!(vin_of(index));
+        let owner = json!({ "name": "试验用户甲", "documentType": "passport", "documentNumber": "E00000001", "phone": author.name });
         platform
             .post(
-                AGENT,
+                author,
                 "/v1/vehicles",
-                json!({ "vehicle": vehicle, "owner": { "name": "试验用户甲" } }),
+                json!({ "vehicle": vehicle, "owner": owner }),
             )
             .await;
-        let mut transfer = platform.car["transfer"].clone();
-        transfer["exporter"] = json!(RIVAL_CODE);
-
-        let path = format!("/v1/vehicles/{OTHER_VIN}");
-        platform
-            .post(
-                recorder,
-                &format!("{path}:recordTransferPendingExport"),
-                json!({ "transfer": transfer }),
-            )
-            .await;
-        let read = platform
-            .try_post(
-                RIVAL,
-                &format!("{path}:readOwner"),
-                json!({ "purpose": "licence application" }),
-            )
-            .await;
-
-        assert_eq!(read["owner"]["name"], expected, "{read}");
-        platform.stop().await;
+        if let Some(recorder) = recorder {
+            let mut transfer = platform.car["transfer"].clone();
+            transfer["exporter"] = json!(RIVAL_CODE);
+            let path = format!("/v1/vehicles/{}:recordTransferPendingExport", vin_of(index));
+            platform
+                .post(recorder, &path, json!({ "transfer": transfer }))
+                .await;
+        }
     }
+
+    for (index, (author, _, is_readable)) in cases.into_iter().enumerate() {
+        let expected = json!(is_readable.then_some(author.name));
+        assert_eq!(read_phone(RIVAL, &vin_of(index)).await, expected, "{index}");
+    }
+    let colleague = Person {
+        name: "yang",
+        ..staff
+    };
+    assert_eq!(read_phone(staff, &vin_of(8)).await, staff.name);
+    assert_eq!(read_phone(colleague, &vin_of(8)).await, Value::Null);
+    platform.stop().await;
 }

@@ -7,13 +7,15 @@ use serde_json::Value;
 use tongguan_access::{Requirement, method_requirement};
 
 use super::parties::{
-    AGENT, BODY, HOLDER_CODE, NAMESAKE_BODY, OTHER_AGENT, OUTSIDE_CUSTOMS, OUTSIDE_OFFICER,
-    OUTSIDER, OWN_CUSTOMS, RIVAL,
+    AGENT, AGENT_WITHOUT_COMPANY, BODY, EXPORTER_WITHOUT_COMPANY, HOLDER_CODE, NAMESAKE_BODY,
+    OTHER_AGENT, OUTSIDE_CUSTOMS, OUTSIDE_OFFICER, OUTSIDER, OWN_CUSTOMS, RIVAL,
 };
 use crate::platform::{AUTHORITY, CUSTOMS, EXPORTER, OWN_OFFICER, Person, Platform};
 
 /// `AGENT` has the holder's mandate.
-const EVERYBODY: [Person; 13] = [
+const EVERYBODY: [Person; 15] = [
+    EXPORTER_WITHOUT_COMPANY,
+    AGENT_WITHOUT_COMPANY,
     EXPORTER,
     AGENT,
     OTHER_AGENT,

@@ -77,13 +77,35 @@ impl Office {
         .await;
     }
 
-    /// Prints a paper, and returns its number and revision, such as `HY-2026-0041/1`.
+    /// Issues a paper, or revises the live one of this list if that is due. Returns its download.
+    pub(super) async fn issue_or_revise(&self, list: &str, selection: Value) -> Value {
+        let issued = self
+            .post_as(CLERK, "/v1/papers:issue", selection.clone())
+            .await;
+        if issued["paperId"].is_null() {
+            let papers = self.paper(list, &text(&selection["kind"])).await["issued"].take();
+            let is_due =
+                |paper: &&Value| paper["voidTime"].is_null() && !paper["changes"].is_null();
+            if let Some(paper) = papers.as_array().into_iter().flatten().find(is_due) {
+                let mut revision = selection.clone();
+                revision["paperId"] = paper["paperId"].clone();
+                self.post_as(CLERK, "/v1/papers:issue", revision).await;
+            }
+        }
+        self.post("/v1/papers:print", selection).await
+    }
+
+    pub(super) async fn issue_sales_contract(&self, contract_id: &str) -> Value {
+        let selection = json!({ "kind": "sales-contract", "contractId": contract_id });
+        self.issue_or_revise(&format!("/v1/contracts/{contract_id}/papers"), selection)
+            .await
+    }
+
+    /// Issues or revises a paper, and returns the number and revision of its download, such as `HY-2026-0041/1`.
     pub(super) async fn issue(&self, kind: &str, case_ids: &[&str]) -> String {
+        let list = format!("/v1/papers?caseIds={}", case_ids.join(","));
         let file = self
-            .post(
-                "/v1/papers:print",
-                json!({ "kind": kind, "caseIds": case_ids }),
-            )
+            .issue_or_revise(&list, json!({ "kind": kind, "caseIds": case_ids }))
             .await;
         format!(
             "{}/{}",
@@ -113,10 +135,10 @@ async fn invoice_keeps_its_number_and_a_changed_one_is_a_revision(settings: Sett
     let id = office.take_on_for_invoice(&numbered_car(1)).await;
     let path = format!("/v1/papers/invoice?caseIds={id}&language=en");
 
-    // A preview takes no number, and the packing list can come first.
-    let preview = office.read_pdf(&format!("{path}&preview=true")).await;
-    assert_contains_all(&preview, &["Draft", "not issued yet"]);
+    // A download takes no number, and the packing list can come first.
+    assert_contains_all(&office.read_pdf(&path).await, &["Draft", "not issued yet"]);
     assert_eq!(office.issue("packing-list", &[&id]).await, "HY-2026-0041/0");
+    assert_eq!(office.issue("invoice", &[&id]).await, "HY-2026-0041/0");
     let first = office.read_pdf(&path).await;
     assert_contains_all(
         &first,
@@ -138,6 +160,12 @@ async fn invoice_keeps_its_number_and_a_changed_one_is_a_revision(settings: Sett
 
     // Each change is a revision, also the one back to the first price.
     office.set_price(&id, "9900").await;
+    assert_eq!(office.read_pdf(&path).await, first);
+    assert_contains_all(
+        &office.read_pdf(&format!("{path}&preview=true")).await,
+        &["Draft", "9,900"],
+    );
+    office.issue("invoice", &[&id]).await;
     assert_contains_all(
         &office.read_pdf(&path).await,
         &["HY-2026-0041", "Revision 1 of 2026-03-03", "2026-03-02"],
@@ -195,6 +223,7 @@ async fn pro_forma_invoice_needs_only_buyer_and_price_and_has_its_own_series(set
     office
         .set_paper_value(&[&id], "proforma.payment_terms", "30 % in advance")
         .await;
+    office.issue("proforma-invoice", &[&id]).await;
     let offer = office
         .read_pdf(&format!("/v1/papers/proforma-invoice?caseIds={id}"))
         .await;

@@ -80,10 +80,7 @@ async fn download_never_bills_a_car_twice(settings: Settings) {
     }
     let [first, shared, third] = [0, 1, 2].map(|index| ids[index].as_str());
     office
-        .download(
-            &format!("/v1/papers.zip?caseIds={first}&neverIssue=true"),
-            "zip",
-        )
+        .download(&format!("/v1/papers.zip?caseIds={first}"), "zip")
         .await;
     assert!(office.list_invoices().await.is_empty());
 
@@ -215,6 +212,7 @@ async fn ordinary_progress_leaves_the_pro_forma_invoice_with_the_buyer(settings:
     let office = Office::open_for_invoices(settings).await;
     let car = numbered_car(1);
     let id = office.take_on(&car).await;
+    office.issue("proforma-invoice", &[&id]).await;
     let offer = office
         .read_pdf(&format!(
             "/v1/papers/proforma-invoice?language=en&caseIds={id}"

@@ -42,7 +42,7 @@ impl Office {
 async fn packing_list_gains_the_car_that_takes_a_cancelled_ones_place(settings: Settings) {
     let office = Office::open_for_invoices(settings).await;
 
-    for (first_number, way) in [(1, "revise"), (4, "issue"), (7, "download")] {
+    for (first_number, way) in [(1, "revise"), (4, "issue")] {
         let [kept, cancelled, new] = office.take_on_for_papers(first_number).await;
         let invoice = office
             .issue_paper(json!({ "kind": "invoice", "caseIds": [kept, cancelled] }))
@@ -69,8 +69,7 @@ async fn packing_list_gains_the_car_that_takes_a_cancelled_ones_place(settings: 
                     .issue_paper(json!({ "paperId": list["paperId"] }))
                     .await
             }
-            "issue" => office.issue_paper(both).await,
-            _ => office.post("/v1/papers:print", both).await,
+            _ => office.issue_paper(both).await,
         };
 
         let lists = office.find_packing_lists(&invoice["paperNumber"]).await;

@@ -182,6 +182,12 @@ async fn batch_papers_are_completed_downloaded_and_outdated_by_a_new_price(setti
             json!({ "batchId": batch, "values": values }),
         )
         .await;
+    office
+        .post(
+            "/v1/papers:issue",
+            json!({ "kind": "invoice", "batchId": batch }),
+        )
+        .await;
     let invoice = office.read_pdf(&format!("{list}/invoice")).await;
     assert_contains_all(
         &invoice,

@@ -8,6 +8,7 @@ use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
 
 on_own_installation! {
     postgres_before_release:
+        without_a_mask_only_the_stated_fields_change,
         mask_changes_only_the_named_fields_of_a_company,
         mask_changes_only_the_named_fields_of_a_contract,
         after_sales_terms_need_only_an_update_before_the_submission,
@@ -24,6 +25,38 @@ async fn update_contract(office: &Office, mask: &str, contract: Value) -> Value 
             json!({ "contract": contract, "updateMask": mask }),
         )
         .await
+}
+
+async fn without_a_mask_only_the_stated_fields_change(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let facts = json!({ "facts": { "trip.exchange_rates": "USD/KZT=500" } });
+    let mut contract = update_contract(&office, "", facts).await;
+    let mut company = office.get("/v1/company").await;
+
+    let phone = json!({ "company": { "phone": "0999 1234" } });
+    let saved = office.post("/v1/company:save", phone).await;
+    let terms = json!({ "incoterm": "FCA", "buyer": { "taxNumber": "123456" }, "facts": { "trip.freight": 900 } });
+    let updated = update_contract(&office, "", terms).await;
+
+    company["phone"] = json!("0999 1234");
+    company["etag"] = saved["etag"].clone();
+    assert_eq!(saved, company);
+    contract["incoterm"] = json!("FCA");
+    contract["buyer"]["taxNumber"] = json!("123456");
+    contract["facts"]["trip.freight"] = json!(900.0);
+    contract["etag"] = updated["etag"].clone();
+    assert_eq!(updated, contract);
+
+    let buyer = json!({ "name": "Steppe Cars", "kind": "company", "purpose": "commercial" });
+    let resold = update_contract(&office, "", json!({ "buyer": buyer })).await;
+    assert!(resold["buyer"]["address"].is_null(), "{resold}");
+    assert_eq!(resold["incoterm"], "FCA");
+    let replaced = update_contract(&office, "*", Office::contract_terms()).await;
+    assert!(
+        replaced["incoterm"].is_null() && replaced["number"].is_string(),
+        "{replaced}"
+    );
+    office.server.stop().await;
 }
 
 async fn mask_changes_only_the_named_fields_of_a_company(settings: Settings) {

@@ -81,6 +81,16 @@ fn add_preconditions(probe: &mut Probe, method: &MethodDescriptor, office: &Offi
             // The result of a car names the field without the list.
             "vin".clone_into(&mut probe.path);
         }
+        // Otherwise the stored values stand in for the empty ones.
+        ("SaveCompany" | "UpdateContract", _) => {
+            let field = method.input().get_field_by_name("update_mask").unwrap();
+            let mask = probe
+                .message
+                .get_field_mut(&field)
+                .as_message_mut()
+                .unwrap();
+            mask.set_field_by_name("paths", Value::List(vec![Value::String("*".to_owned())]));
+        }
         ("UpdateBody", "update_mask") => {
             let body = probe
                 .message

@@ -55,6 +55,7 @@ impl Office {
 
     /// Issues or revises the contract, and returns its lines.
     pub(super) async fn print_contract(&self) -> Vec<String> {
+        self.issue_sales_contract(&self.contract_id).await;
         self.read_pdf(&format!(
             "{}/sales-contract?language=en",
             self.contract_papers()
@@ -143,9 +144,7 @@ async fn contract_invoice_and_application_agree_after_a_move_and_a_cancellation(
     );
 
     assert_contains_all(&contract, &["Revision 1"]);
-    let invoice = office
-        .read_pdf(&format!("{papers}/invoice?neverIssue=true"))
-        .await;
+    let invoice = office.read_pdf(&format!("{papers}/invoice")).await;
     let application = office
         .read_pdf(&format!("{papers}/licence-application"))
         .await;
@@ -184,6 +183,7 @@ async fn only_the_signed_scan_is_evidence(settings: Settings) {
         codes.iter().any(|code| code.contains("contract"))
     };
 
+    office.issue_sales_contract(&office.contract_id).await;
     let path = format!("{}/sales-contract", office.contract_papers());
     let print = office
         .upload_bytes(office.download(&path, "pdf").await)

@@ -76,6 +76,10 @@ async fn vins_amounts_and_numbers_agree_on_all_papers_of_a_sale(settings: Settin
         .set_paper_value(&both[1..], "shipment.container", "TGHU1234568")
         .await;
 
+    for kind in ["proforma-invoice", "invoice", "packing-list"] {
+        office.issue(kind, &both).await;
+    }
+
     // What each paper must show besides the VINs. In a workbook, amounts are numbers.
     let amounts = ["9,400.50", "12,000.00", "21,400.50"];
     let shipment = ["X9012", "SMGS-771", "CSQU3054383", "TGHU1234568"];

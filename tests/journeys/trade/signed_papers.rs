@@ -42,7 +42,8 @@ impl Office {
     /// Prints a paper of one car, and sends its sealed scan. Returns the hash of the scan.
     pub(super) async fn sign(&self, kind: &str, id: &str) -> String {
         let request = json!({ "kind": kind, "caseIds": [id] });
-        let number = text(&self.post("/v1/papers:print", request).await["printNumber"]);
+        let list = format!("/v1/papers?caseIds={id}");
+        let number = text(&self.issue_or_revise(&list, request).await["printNumber"]);
         self.send_scan_of_print(&number).await
     }
 

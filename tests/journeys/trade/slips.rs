@@ -15,7 +15,7 @@ on_own_installation! {
     postgres_in_each_run:
         agent_of_a_cancelled_sale_never_reads_the_next_buyer;
     postgres_before_release:
-        download_keeps_the_papers_of_a_car_that_has_left,
+        new_bank_account_outdates_no_paper_of_a_car_that_has_left,
         papers_print_the_route_of_each_car,
         moved_car_keeps_what_describes_it,
         second_clerk_learns_that_the_car_has_changed,
@@ -77,10 +77,10 @@ impl Office {
     }
 }
 
-async fn download_keeps_the_papers_of_a_car_that_has_left(settings: Settings) {
+async fn new_bank_account_outdates_no_paper_of_a_car_that_has_left(settings: Settings) {
     let office = Office::open_for_invoices(settings).await;
     office.set_bank("Account 1111").await;
-    let (batch, [id]) = office.sell_cars::<1>().await;
+    let (_, [id]) = office.sell_cars::<1>().await;
     office.issue("packing-list", &[&id]).await;
     office.report_exit(&id, DECLARATION).await;
     let mut company = office.get("/v1/company").await;
@@ -90,17 +90,7 @@ async fn download_keeps_the_papers_of_a_car_that_has_left(settings: Settings) {
         .post("/v1/company:save", json!({ "company": company }))
         .await;
 
-    office
-        .post(
-            "/v1/papers:print",
-            json!({ "batchId": batch, "format": "zip" }),
-        )
-        .await;
-    office.issue("invoice", &[&id]).await;
-
-    assert_eq!(office.review_papers().await, [(0, 0); 3]);
-    office.set_price(&id, "9000").await;
-    assert_eq!(office.issue("invoice", &[&id]).await, "HY-2026-0041/1");
+    assert_eq!(office.review_papers().await, [(0, 0); 2]);
     let invoice = format!("/v1/papers/invoice?caseIds={id}&language=en");
     assert_contains_all(&office.read_pdf(&invoice).await, &["Account 1111"]);
 
@@ -108,7 +98,7 @@ async fn download_keeps_the_papers_of_a_car_that_has_left(settings: Settings) {
     office
         .post("/v1/papers:issue", json!({ "paperId": paper_id }))
         .await;
-    assert_eq!(office.list_invoices().await, ["HY-2026-0041/2"]);
+    assert_eq!(office.list_invoices().await, ["HY-2026-0041/1"]);
     assert_contains_all(&office.read_pdf(&invoice).await, &["Account 2222"]);
     office.server.stop().await;
 }
@@ -131,6 +121,7 @@ async fn papers_print_the_route_of_each_car(settings: Settings) {
 
     assert!(office.car(&renewed).await["revisionTask"].is_object());
     for kind in ["invoice", "packing-list"] {
+        office.issue(kind, &[&departed, &renewed]).await;
         let path = format!("/v1/papers/{kind}?caseIds={departed}&caseIds={renewed}&language=en");
         let lines = office.read_pdf(&path).await;
         assert_contains_all(&lines, &["Khorgos (no. 1)", "Alashankou (no. 2)"]);

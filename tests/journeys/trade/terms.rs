@@ -27,8 +27,11 @@ impl Office {
         let path = format!("/v1/contracts/{}", self.contract_id);
         let mut contract = self.get(&path).await;
         edit(&mut contract);
-        self.post(&format!("{path}:update"), json!({ "contract": contract }))
-            .await
+        self.post(
+            &format!("{path}:update"),
+            json!({ "contract": contract, "updateMask": "*" }),
+        )
+        .await
     }
 
     /// Takes a prepared car to its certificate, and returns its batch.

@@ -73,9 +73,9 @@ fn apply_patch_operation(object: &mut Value, operation: &Value) {
 }
 
 #[test]
-fn with_service_identities_only_the_gateway_mounts_the_token_signing_key() {
+fn only_the_gateway_mounts_the_token_signing_key() {
     for overlay in ["small", "production"] {
-        let objects = apply_kustomization("deploy/kubernetes/identities", render_overlay(overlay));
+        let objects = render_overlay(overlay);
 
         for role in super::role_names() {
             let pod = find_object(&objects, "Deployment", &format!("tongguan-{role}")).to_string();

@@ -92,6 +92,9 @@ impl Pricing {
         {
             return Err(NoPrice::Gap(PriceGap::Expired));
         }
+        if route.terms.is_doubtful {
+            return Err(NoPrice::Gap(PriceGap::DoubtfulCosts));
+        }
         Ok(route.make_offer(&read_offered_car(inputs.facts, market), &inputs.rates)?)
     }
 }

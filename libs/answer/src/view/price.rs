@@ -219,6 +219,7 @@ pub fn describe_price_gap(price: &LandedPrice, language: Language) -> Option<Str
             "costs-gap-expired",
             day = format_day(&price.valid_until, language)
         ),
+        PriceGap::DoubtfulCosts => text!(language, "costs-gap-doubtful").to_owned(),
         PriceGap::PurchasePrice => text!(language, "costs-gap-purchase-price").to_owned(),
         PriceGap::SalePrice => text!(language, "costs-gap-sale-price").to_owned(),
         PriceGap::Body => text!(language, "costs-gap-body").to_owned(),

@@ -66,6 +66,7 @@ refusal-notice-too-short = The rules would take effect within the notice period.
 refusal-impact-report-missing = There is no impact report for exactly this rule pack. Simulate the pack, and name the resulting report.
 refusal-pack-unknown = This market has no rule pack with this digest. Read the market to find the pack in force.
 refusal-tenant-may-not-publish = Your organisation may not publish rules, because they apply to everybody. Ask the rule editors, or ask the operator to admit your organisation.
+refusal-rates-jump = The file has exchange rates that are far from those in use. Check it, and confirm the rates if they are right.
 refusal-scheduled-change-lost = The rule pack lacks changes that are already confirmed for a later date. Copy these rules into it, or state that it takes them back.
 refusal-impact-report-empty = The impact report covers none of the recorded decisions. Simulate the pack again.
 

@@ -6,6 +6,7 @@ cli-recovery-missing-database = { $file } is missing, although it was in use.
 cli-recovery-empty-database = { $file } is empty, although it was in use; its data may be in a lost file { $file }-wal.
 cli-recovery-put-back = If the file was only moved, put it back.
 cli-recovery-was-on-postgres = { $role } has used PostgreSQL, and would now begin with an empty SQLite file. Set { $role }.database.url again. If you do want SQLite, delete { $file }.
+cli-recovery-no-database-url = { $role }.database.url is empty, so this process would keep its data in a SQLite file that no other replica sees. Set the address of its PostgreSQL database. If you do want SQLite, set it to sqlite://{ $file }
 cli-recovery-restore-with = To restore it, run: { $command }
 cli-recovery-start-afresh = To start afresh without these data, move these away: { $files }
 cli-recovery-missing-key = The key { $file } is missing, and stored data need it.

@@ -6,6 +6,7 @@ cli-recovery-missing-database = Файла { $file } нет, хотя он ис�
 cli-recovery-empty-database = Файл { $file } пуст, хотя он использовался; данные могут быть в потерянном файле { $file }-wal.
 cli-recovery-put-back = Если файл только переместили, верните его.
 cli-recovery-was-on-postgres = Служба { $role } работала с PostgreSQL, а теперь начала бы с пустого файла SQLite. Снова задайте { $role }.database.url. Если вам нужен именно SQLite, удалите { $file }.
+cli-recovery-no-database-url = { $role }.database.url не задан, поэтому процесс хранил бы данные в файле SQLite, которого не видят другие реплики. Укажите адрес его базы PostgreSQL. Если вам нужен именно SQLite, укажите sqlite://{ $file }
 cli-recovery-restore-with = Чтобы восстановить его, выполните: { $command }
 cli-recovery-start-afresh = Чтобы начать заново без этих данных, уберите: { $files }
 cli-recovery-missing-key = Ключа { $file } нет, а он нужен сохранённым данным.

@@ -64,6 +64,7 @@ refusal-notice-too-short = 生效时间仍在预告期内。请选择更晚的�
 refusal-impact-report-missing = 没有与该规则包完全对应的影响报告。请先模拟该规则包，并引用生成的报告。
 refusal-pack-unknown = 该市场没有此摘要对应的规则包。请查询该市场以获取现行规则包。
 refusal-tenant-may-not-publish = 规则对所有用户生效，您所在的单位无权发布。请联系规则编辑人员，或请运维人员为您的单位开通权限。
+refusal-rates-jump = 文件中的汇率与现用汇率相差过大。请核对文件，确认无误后再加载。
 refusal-scheduled-change-lost = 该规则包缺少已确认将于日后生效的变更。请将这些规则加入规则包，或声明撤回这些变更。
 refusal-impact-report-empty = 影响报告未涵盖任何已记录的判定。请重新模拟该规则包。
 

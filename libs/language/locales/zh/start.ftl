@@ -6,6 +6,7 @@ cli-recovery-missing-database = { $file } 不见了，但此前一直在使用�
 cli-recovery-empty-database = { $file } 是空的，但此前一直在使用；数据可能在丢失的文件 { $file }-wal 中。
 cli-recovery-put-back = 如果只是移走了该文件，请放回原处。
 cli-recovery-was-on-postgres = { $role } 此前使用 PostgreSQL，现在却会从一个空的 SQLite 文件开始。请重新设置 { $role }.database.url。如确实要使用 SQLite，请删除 { $file }。
+cli-recovery-no-database-url = { $role }.database.url 为空，本进程的数据将保存在其他副本看不到的 SQLite 文件中。请填写其 PostgreSQL 数据库地址。如确实要使用 SQLite，请设为 sqlite://{ $file }
 cli-recovery-restore-with = 如需从备份恢复，请运行：{ $command }
 cli-recovery-start-afresh = 如要放弃这些数据重新开始，请移走：{ $files }
 cli-recovery-missing-key = 密钥 { $file } 不见了，而已保存的数据需要它。

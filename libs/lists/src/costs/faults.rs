@@ -47,6 +47,7 @@ pub(super) struct Faults {
     pub(super) language: Language,
     by_line: BTreeSet<(u64, String)>,
     warnings: BTreeMap<(u64, Column), String>,
+    doubtful_lines: BTreeSet<u64>,
 }
 
 impl Faults {
@@ -55,6 +56,7 @@ impl Faults {
             language,
             by_line: BTreeSet::new(),
             warnings: BTreeMap::new(),
+            doubtful_lines: BTreeSet::new(),
         }
     }
 
@@ -66,8 +68,18 @@ impl Faults {
         self.add(cell.line, self.describe_cell(cell, reason));
     }
 
-    /// Notes a doubt that does not stop the prices. A line keeps its first doubt for each column that would settle one.
+    /// Notes a doubt, which stops the prices of the line's routes until a column settles it.
     pub(super) fn warn(&mut self, cell: SheetCell<'_>, settled_by: Column, reason: &str) {
+        self.doubtful_lines.insert(cell.line);
+        self.remind(cell, settled_by, reason);
+    }
+
+    pub(super) fn has_doubt_about(&self, line: u64) -> bool {
+        self.doubtful_lines.contains(&line)
+    }
+
+    /// Adds a warning that stops no price. A line keeps its first one for each column.
+    pub(super) fn remind(&mut self, cell: SheetCell<'_>, settled_by: Column, reason: &str) {
         let warning = self.describe_cell(cell, reason);
         self.warnings
             .entry((cell.line, settled_by))

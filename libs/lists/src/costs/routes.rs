@@ -27,16 +27,32 @@ pub(super) fn build_routes(rows: &[Row<'_>], faults: &mut Faults) -> Vec<Route> 
         })
         .collect();
 
-    if markets.is_empty() {
-        return vec![build_route(None, rows, faults)];
-    }
     if markets.len() > 1 {
         require_markets(rows, faults);
     }
-    markets
-        .into_iter()
-        .map(|market| build_route(Some(market), rows, faults))
-        .collect()
+    let mut routes: Vec<Route> = if markets.is_empty() {
+        vec![build_route(None, rows, faults)]
+    } else {
+        markets
+            .into_iter()
+            .map(|market| build_route(Some(market), rows, faults))
+            .collect()
+    };
+
+    // Only now, because one route can raise a doubt about a row that others share.
+    for route in &mut routes {
+        route.terms.is_doubtful = rows.iter().any(|row| {
+            is_on_route(row, route.market.as_deref()) && faults.has_doubt_about(row.number)
+        });
+    }
+    routes
+}
+
+fn is_on_route(row: &Row<'_>, market: Option<&str>) -> bool {
+    match &row.market {
+        RowMarket::Only(code) => Some(code.as_str()) == market,
+        RowMarket::All | RowMarket::Unstated => true,
+    }
 }
 
 /// Below a named market, people leave the cell empty for "as above". One route's cost must not reach every route that way.
@@ -57,10 +73,7 @@ fn require_markets(rows: &[Row<'_>], faults: &mut Faults) {
 fn build_route(market: Option<&str>, all_rows: &[Row<'_>], faults: &mut Faults) -> Route {
     let rows: Vec<&Row<'_>> = all_rows
         .iter()
-        .filter(|row| match &row.market {
-            RowMarket::Only(code) => Some(code.as_str()) == market,
-            RowMarket::All | RowMarket::Unstated => true,
-        })
+        .filter(|row| is_on_route(row, market))
         .collect();
     let mut lines: Vec<CostRow<'_>> = rows.iter().filter_map(|row| row.cost.clone()).collect();
     settle_choices(&mut lines, faults);
@@ -128,6 +141,7 @@ fn read_terms(rows: &[&Row<'_>], faults: &mut Faults) -> RouteTerms {
         currency: read_term(rows.iter().flat_map(|row| &row.quote_currency), faults),
         valid_until: rows.iter().filter_map(|row| row.valid_until).min(),
         note: notes.join(" · "),
+        is_doubtful: false,
     }
 }
 

@@ -122,7 +122,7 @@ pub(super) fn build_template_input(
     }
 
     let mut unshared_values = BTreeMap::new();
-    if kind.is_issued_by_printing() {
+    if kind.is_issuable() {
         unshared_values = list_unshared_values(&values, &rows);
     }
 

@@ -37,7 +37,7 @@ pub(super) fn find_warnings(
     if kind.is_for_authority() {
         warnings.extend(describe_guesses(library, draft, cars));
     }
-    if kind.is_issued_by_printing() {
+    if kind.is_issuable() {
         warnings.extend(describe_chinese_values(library, draft));
     }
     if draft.needs_value("car.price") || draft.needs_value("car.price_usd") {

@@ -2,11 +2,11 @@
 
 use clap::Args;
 use tongguan_storage::examine::count_pending_migrations;
-use tongguan_storage::{Error, StorageFormat, connect, migrate};
+use tongguan_storage::{Error, StorageFormat, connect};
 
 use super::{CommandError, output};
 use crate::lost_data::marker;
-use crate::program_version::refuse_older_programs;
+use crate::program_version::migrate_database;
 use crate::{Installation, Service, format_error_chain};
 
 /// Options of the command `migrate`.
@@ -17,11 +17,6 @@ pub struct MigrateOptions {
     /// From their next start on, the services then store large records packed, which early 0.1.0 cannot read. Later versions still start.
     #[arg(long)]
     no_earlier_version: bool,
-    /// Mark the databases, so that a program older than this one refuses them.
-    ///
-    /// An older program can lose data that it does not know. Versions up to 0.4.0 do not read the mark.
-    #[arg(long)]
-    refuse_older_programs: bool,
 }
 
 impl MigrateOptions {
@@ -61,11 +56,8 @@ impl MigrateOptions {
         let migrations = service.migrations();
         let pending = count_pending_migrations(&database, &migrations).await?;
 
-        migrate(&database, &migrations).await?;
+        migrate_database(&database, &migrations).await?;
         marker::create(settings, role, &database).await;
-        if self.refuse_older_programs {
-            refuse_older_programs(&database).await?;
-        }
         if self.no_earlier_version {
             StorageFormat::switch_to_newest(&database).await?;
         }

@@ -15,6 +15,7 @@ use tongguan_vocabulary::Clock;
 use super::clock::report_clock_offset;
 use super::hold_and_record_loss;
 use super::marker::path_in_data_folder;
+use crate::program_version::{own_number, refuse_older_programs};
 use crate::{Installation, Role};
 
 const EXPLANATION: &str =
@@ -101,6 +102,7 @@ pub(crate) struct MarkKeeper {
     clock: Clock,
     mark: RememberedMark,
     identity: i64,
+    refuses_older_programs: bool,
     write_warnings: LogThrottle,
     clock_warnings: LogThrottle,
 }
@@ -124,6 +126,7 @@ impl MarkKeeper {
             clock: clock.clone(),
             mark,
             identity: 0,
+            refuses_older_programs: false,
             write_warnings: LogThrottle::default(),
             clock_warnings: LogThrottle::default(),
         })
@@ -147,6 +150,9 @@ impl MarkKeeper {
         if let Err(error) = self.raise_mark().await {
             tracing::debug!(%error, role = %self.role, "the mark of this process was not raised");
         }
+        if let Err(error) = self.refuse_older_programs_once_none_runs().await {
+            tracing::debug!(%error, role = %self.role, "the database is still open to older programs");
+        }
         if writes_marker
             && let Err(error) = self.write_marker().await
             && self.write_warnings.should_log()
@@ -154,6 +160,17 @@ impl MarkKeeper {
             let path = find_path(&*self.settings, self.role);
             tracing::warn!(%error, path = %path.display(), "cannot write the marker of a database");
         }
+    }
+
+    /// An older replica must be able to restart for as long as the rolling upgrade lasts.
+    async fn refuse_older_programs_once_none_runs(&mut self) -> storage::Result<()> {
+        if !self.refuses_older_programs
+            && process_mark::find_oldest_running_version(&self.pool).await? >= Some(own_number())
+        {
+            refuse_older_programs(&On::Postgres(self.pool.clone())).await?;
+            self.refuses_older_programs = true;
+        }
+        Ok(())
     }
 
     async fn raise_mark(&mut self) -> storage::Result<()> {
@@ -180,7 +197,8 @@ impl MarkKeeper {
         }
 
         self.identity = process_mark::establish_identity(&self.pool).await?;
-        self.mark.set(ProcessMark::create(&self.pool).await?);
+        self.mark
+            .set(ProcessMark::create(&self.pool, own_number()).await?);
         Ok(())
     }
 

@@ -59,7 +59,6 @@ pub(crate) fn decode_print_request(
     let mode = match (request.validate_only, request.preview) {
         (true, _) => PrintMode::ValidateOnly,
         (false, true) => PrintMode::Preview,
-        (false, false) if request.never_issue => PrintMode::NeverIssue,
         (false, false) => PrintMode::Record,
     };
     violations.finish_with(target.map(|target| PrintRequest {
@@ -394,7 +393,7 @@ fn encode_paper(paper: &PaperView) -> pb::Paper {
         prints: paper.prints.iter().map(encode_print).collect(),
         issued: paper.issued.iter().map(issued::encode_view).collect(),
         unissued_case_ids: encode_ids(&paper.unissued),
-        issued_by_printing: draft.kind.is_issued_by_printing(),
+        issued_by_printing: draft.kind.is_issuable(),
     }
 }
 

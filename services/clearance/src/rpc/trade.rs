@@ -1,7 +1,7 @@
 //! The gRPC methods of `ExportTrade`, which trade and buyers' links serve: each decodes its request, runs a use case and
 //! encodes the result.
 
-mod partial_updates;
+mod updates;
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ use crate::rpc::repeats::{RepeatableWrite, RunningWrites};
 use crate::sales::service::Sales;
 use crate::sales::wire as sales;
 use crate::trade::service::Trade;
-use crate::trade::wire::{cars, contracts, decode_page, requests, update_mask};
+use crate::trade::wire::{cars, contracts, decode_page, requests};
 use crate::wire::decode_id;
 
 /// The gRPC server of `ExportTrade`.
@@ -76,14 +76,7 @@ impl ExportTrade for TradeHandlers {
         let caller = caller(&request)?;
         let request = request.into_inner();
 
-        let saved = if let Some(paths) = update_mask::decode_paths(request.update_mask.as_ref()) {
-            partial_updates::update_company_fields(&self.service, &caller, &request, paths).await?
-        } else {
-            let company = contracts::decode_company(request.company)?;
-            self.service
-                .save_company(&caller, company, &request.etag, request.confirms_numbers)
-                .await?
-        };
+        let saved = updates::save_company(&self.service, &caller, &request).await?;
         Ok(Response::new(saved.into()))
     }
 
@@ -122,15 +115,7 @@ impl ExportTrade for TradeHandlers {
             .await?;
         let id = decode_id("contract_id", &request.contract_id);
 
-        let update = async {
-            if let Some(paths) = update_mask::decode_paths(request.update_mask.as_ref()) {
-                partial_updates::update_contract_fields(&self.service, &caller, &request, paths)
-                    .await
-            } else {
-                let update = contracts::decode_update_contract(request.clone())?;
-                self.service.update_contract(&caller, &update).await
-            }
-        };
+        let update = updates::update_contract(&self.service, &caller, &request);
         let mut updated = None;
         let work = update.map_ok(|result| updated = Some(result));
         write.run_once(Box::pin(work)).await?;

@@ -5,8 +5,7 @@
 accounts-login = Login
 accounts-login-hint = Your name, phone number or e-mail address, without spaces. Your colleagues see it beside what you did.
 accounts-password = Password
-accounts-password-hint = At least 10 characters.
-accounts-password-hint-strict = At least 15 characters. Several unrelated words are good; common passwords are refused.
+accounts-password-hint = At least 15 characters. Several unrelated words are good; common passwords are refused.
 accounts-current-password = Current password
 accounts-new-password = New password
 accounts-credit-code = Unified social credit code

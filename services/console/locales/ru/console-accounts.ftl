@@ -5,8 +5,7 @@
 accounts-login = Логин
 accounts-login-hint = Имя, номер телефона или адрес почты без пробелов. Коллеги увидят его рядом с вашими действиями.
 accounts-password = Пароль
-accounts-password-hint = Не менее 10 символов.
-accounts-password-hint-strict = Не менее 15 символов. Подойдут несколько не связанных между собой слов; распространённые пароли не принимаются.
+accounts-password-hint = Не менее 15 символов. Подойдут несколько не связанных между собой слов; распространённые пароли не принимаются.
 accounts-current-password = Текущий пароль
 accounts-new-password = Новый пароль
 accounts-credit-code = Единый код социального кредита

@@ -5,8 +5,7 @@
 accounts-login = 登录名
 accounts-login-hint = 可用姓名、手机号或邮箱，不含空格。办理记录中会显示此名称。
 accounts-password = 密码
-accounts-password-hint = 至少 10 个字符。
-accounts-password-hint-strict = 至少 15 个字符。可用几个互不相关的词；常见密码不予接受。
+accounts-password-hint = 至少 15 个字符。可用几个互不相关的词；常见密码不予接受。
 accounts-current-password = 当前密码
 accounts-new-password = 新密码
 accounts-credit-code = 统一社会信用代码

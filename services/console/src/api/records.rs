@@ -5,9 +5,7 @@ use tongguan_api::clearance::v1::{
     GetCompanyRequest, GetLicenceBatchRequest, LicenceBatch,
 };
 use tongguan_api::destinations::v1::{GetMarketRequest, Market};
-use tongguan_api::gateway::v1::{
-    GetReadinessJobRequest, GetSignInPolicyRequest, ReadinessJob, SignInPolicy,
-};
+use tongguan_api::gateway::v1::{GetReadinessJobRequest, ReadinessJob};
 use tongguan_api::inspection::v1::{GetInspectionRequest, Inspection};
 use tongguan_api::registry::v1::{DecodeVinRequest, DecodeVinResponse, GetVehicleRequest, Vehicle};
 
@@ -105,13 +103,5 @@ impl GatewayClient {
     /// The user's company; `None` if none is stored.
     pub(crate) async fn find_company(&self) -> Result<Option<Company>, ApiError> {
         default_if_refused(self.call(&GetCompanyRequest::default()).await.map(Some))
-    }
-
-    /// Reads the rules for passwords, sessions and cookies. A gateway of an earlier release has none.
-    pub(crate) async fn read_sign_in_policy(&self) -> Result<SignInPolicy, ApiError> {
-        match self.call(&GetSignInPolicyRequest {}).await {
-            Err(ApiError::Refused(refusal)) if refusal.status == 404 => Ok(SignInPolicy::default()),
-            response => response,
-        }
     }
 }

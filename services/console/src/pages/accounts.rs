@@ -113,39 +113,20 @@ fn render_invalid_link(request: &BrowserRequest, message: &'static str) -> Respo
 }
 
 /// The controls for the login and the password of a new account.
-fn new_account_controls(language: Language, is_strict: bool) -> [Control; 2] {
+fn new_account_controls(language: Language) -> [Control; 2] {
     let login = Control::new(Input::Login, "login", text!(language, "accounts-login"))
         .concerning("LOGIN_TAKEN")
         .with_hint(text!(language, "accounts-login-hint"))
         .required();
     let label = text!(language, "accounts-password");
 
-    [
-        login,
-        new_password_control(language, "password", label, is_strict),
-    ]
+    [login, new_password_control(language, "password", label)]
 }
 
-fn new_password_control(language: Language, name: &str, label: &str, is_strict: bool) -> Control {
-    let hint = if is_strict {
-        text!(language, "accounts-password-hint-strict")
-    } else {
-        text!(language, "accounts-password-hint")
-    };
-
+fn new_password_control(language: Language, name: &str, label: &str) -> Control {
     Control::new(Input::NewPassword, name, label)
-        .with_hint(hint)
+        .with_hint(text!(language, "accounts-password-hint"))
         .required()
-}
-
-/// True if the gateway asks for strict passwords. That only chooses a hint, so an outage must not cost the form.
-async fn has_strict_passwords(console: &ConsoleState, request: &BrowserRequest) -> bool {
-    let policy = console
-        .api
-        .client_for(request, "")
-        .read_sign_in_policy()
-        .await;
-    policy.ok().is_none_or(|policy| policy.strict_passwords)
 }
 
 fn credit_code_control(language: Language, name: &str) -> Control {

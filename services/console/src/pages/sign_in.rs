@@ -11,7 +11,7 @@ use super::accounts::request_session;
 use crate::ConsoleState;
 use crate::address::{self, Address as _, Url, safe_redirect_target};
 use crate::api::ApiError;
-use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
+use crate::browser_request::{BrowserRequest, SESSION_COOKIE};
 use crate::content::content_response;
 use crate::navigation::{is_exporter_or_agent, is_licensing_officer};
 use crate::page::{Layout, redirect_to, render_error, render_page, set_host_cookie};
@@ -78,7 +78,7 @@ pub(super) async fn start_session(
     next: Url,
 ) -> Response<Body> {
     let cookie = console.sealer.encode_session(token);
-    if HOST_PREFIX.len() + SESSION_COOKIE.len() + cookie.len() > MAX_COOKIE_BYTES {
+    if request.name_host_cookie(SESSION_COOKIE).len() + cookie.len() > MAX_COOKIE_BYTES {
         return render_sign_in_page(
             console,
             request,

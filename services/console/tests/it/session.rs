@@ -1,7 +1,5 @@
 //! Signing in and out, and the refusal of changes that another site sends.
 
-use std::sync::atomic::{AtomicBool, Ordering};
-
 use http::Request;
 use serde_json::json;
 use tongguan_console::Config;
@@ -153,19 +151,16 @@ async fn cross_site_post_is_refused() {
     assert_eq!(sent.count(), 2);
 }
 
-fn strict_console(public_url: &str) -> crate::TestEnv {
+fn console_at(public_url: &str) -> crate::TestEnv {
     let config = Config {
         public_url: public_url.to_owned(),
         ..Config::default()
     };
-    test_env(config, |call| match call {
-        "GET /v1/signInPolicy" => (200, json!({ "strictHttps": true })),
-        _ => (200, json!({})),
-    })
+    test_env(config, |_| (200, json!({})))
 }
 
 #[tokio::test]
-async fn strict_policy_adds_hsts_and_the_cookie_prefix_only_over_https() {
+async fn console_adds_hsts_and_the_cookie_prefix_only_over_https() {
     for (url, name, hsts) in [
         (
             "https://console.example",
@@ -174,7 +169,7 @@ async fn strict_policy_adds_hsts_and_the_cookie_prefix_only_over_https() {
         ),
         ("http://console.example", "tongguan_session=", ""),
     ] {
-        let env = strict_console(url);
+        let env = console_at(url);
 
         let signed_in = env
             .send(Request::post("/console/sign-in"), "token=good")
@@ -194,60 +189,18 @@ async fn strict_policy_adds_hsts_and_the_cookie_prefix_only_over_https() {
     }
 }
 
-#[tokio::test(start_paused = true)]
-async fn cookie_without_the_prefix_counts_only_while_its_session_can_be_from_before() {
-    let env = strict_console("https://console.example");
+#[tokio::test]
+async fn cookie_without_the_prefix_does_not_count_over_https() {
+    let env = console_at("https://console.example");
     let prefixed = env.signed_in().await;
-    let earlier = prefixed.trim_start_matches("__Host-");
+    let unprefixed = prefixed.trim_start_matches("__Host-");
     let open_with = async |cookie: &str| {
         let request = Request::get("/console/manifest").header("cookie", cookie);
         env.send(request, "").await.status
     };
-    assert_eq!(open_with(earlier).await, 200);
 
-    tokio::time::advance(std::time::Duration::from_hours(12)).await;
-
-    assert_eq!(open_with(earlier).await, 303);
+    assert_eq!(open_with(unprefixed).await, 303);
     assert_eq!(open_with(&prefixed).await, 200);
-}
-
-#[tokio::test]
-async fn sign_out_deletes_the_cookie_under_both_names() {
-    let env = strict_console("https://console.example");
-    let earlier = env.signed_in().await.replace("__Host-", "");
-
-    let request = Request::post("/console/sign-out").header("cookie", earlier);
-    let signed_out = env.send(request, "").await;
-
-    let cookies = signed_out.headers.get_all("set-cookie").iter();
-    let deleted: Vec<&str> = cookies
-        .filter_map(|cookie| Some(cookie.to_str().ok()?.split_once("=;")?.0))
-        .collect();
-    assert_eq!(deleted, ["__Host-tongguan_session", "tongguan_session"]);
-}
-
-#[tokio::test]
-async fn console_that_started_during_an_outage_is_strict_as_soon_as_the_gateway_answers() {
-    static IS_AWAY: AtomicBool = AtomicBool::new(true);
-    let config = Config {
-        public_url: "https://console.example".to_owned(),
-        ..Config::default()
-    };
-    let env = test_env(config, |_| {
-        if IS_AWAY.load(Ordering::Relaxed) {
-            (503, json!({}))
-        } else {
-            (200, json!({ "strictHttps": true }))
-        }
-    });
-    assert_eq!(
-        env.send(Request::get("/console/sign-in"), "").await.status,
-        200
-    );
-
-    IS_AWAY.store(false, Ordering::Relaxed);
-
-    assert!(env.signed_in().await.starts_with("__Host-"));
 }
 
 #[tokio::test]

@@ -14,6 +14,7 @@ use tongguan_vocabulary::{CN_EXPORT, FieldFault};
 use tracing::instrument;
 
 use super::Service;
+use crate::banks::describe_jumps;
 use crate::domain::PackSchedule;
 use crate::error::Error;
 
@@ -107,6 +108,7 @@ impl Service {
         &self,
         caller: &Caller,
         table: &RateTable,
+        accepts_jumps: bool,
     ) -> Result<(), Error> {
         if !self.can_publish(caller) {
             return Err(Error::TenantMayNotPublish(caller.tenant.clone()));
@@ -125,6 +127,12 @@ impl Service {
             )
         });
         violations.finish()?;
+
+        if !accepts_jumps
+            && let Some(jumps) = describe_jumps(table, &self.store.latest_exchange_rates().await?)
+        {
+            return Err(Error::RatesJump(jumps));
+        }
 
         self.store
             .save_rate_table(caller.tenant.as_str(), &caller.subject, table, self.now())

@@ -73,6 +73,7 @@ fn russian_rate_file(day: &str, roubles_per_euro: u32) -> pb::LoadExchangeRatesR
          </ValCurs>"
     );
     pb::LoadExchangeRatesRequest {
+        accept_jumps: true,
         request_id: String::new(),
         file: file.into(),
     }
@@ -205,6 +206,7 @@ async fn another_replica_picks_up_loaded_rates(database: Database) {
 async fn unusable_rate_files_and_foreign_tenants_are_refused(database: Database) {
     let env = test_env(database).await;
     let web_page = pb::LoadExchangeRatesRequest {
+        accept_jumps: true,
         request_id: String::new(),
         file: "<html>Not found</html>".into(),
     };

@@ -209,6 +209,8 @@ fn missing_part_gives_no_landed_price_and_is_named() {
     let with_freight = "Item,Stage,Amount\nmargin,China,0 CNY\nship,freight,1000 USD";
     let expired = TO_DUBAI.replace("2026-10-10", "2026-09-30");
     let unquoted = "Item,Stage,Amount,Currency\nmargin,China,0,CNY\nship,freight,1000,VUV";
+    let doubtful =
+        "Item,Stage,Amount,Remark\nmargin,China,7000 CNY\nship,freight,4500 USD,for 3 cars";
     let negative = "Item,Stage,Amount\nrebate,China,-80000 CNY";
 
     for (sheet, market, changes, gap, has_fob) in [
@@ -221,6 +223,7 @@ fn missing_part_gives_no_landed_price_and_is_named() {
             true,
         ),
         (&expired, "AE", &no_change, PriceGap::Expired, false),
+        (doubtful, "AE", &no_change, PriceGap::DoubtfulCosts, false),
         (
             TO_DUBAI,
             "AE",
@@ -326,10 +329,7 @@ fn car_pays_only_the_rate_of_its_body() {
             "ship,freight,$900\nship,freight,$1200,,,SUV",
             ["900", "1200", "900", ""],
         ),
-        (
-            "ship,freight,$900\nSUV surcharge,freight,$200",
-            ["900", "1100", "900", "1100"],
-        ),
+        ("ship,freight,$900\nSUV surcharge,freight,$200", [""; 4]),
         (
             "паром легковой,freight,$900\nпаром грузовик,freight,$4100",
             ["900"; 4],
@@ -350,10 +350,6 @@ fn car_pays_only_the_rate_of_its_body() {
             "海运费,freight,$900\nSUV海运费,freight,$50,,,SUV,,,surcharge",
             ["900", "950", "900", ""],
         ),
-        (
-            "ship,freight,$900\nSUV surcharge,freight,$10\nMPV surcharge,freight,$20",
-            ["900", "910", "920", "930"],
-        ),
         ("truck to Dubai,freight,$900", ["900"; 4]),
     ] {
         let freights = bodies
@@ -367,15 +363,19 @@ fn car_pays_only_the_rate_of_its_body() {
 #[test]
 fn containers_units_and_minimums_give_the_amount_for_one_car() {
     for (rows, expected) in [
-        ("sea freight per 40HQ (3 cars),freight,3600 USD", "1200"),
+        ("sea freight per 40HQ (3 cars),freight,3600 USD", ""),
+        (
+            "sea freight per 40HQ (3 cars),freight,3600 USD,,3 cars",
+            "1200",
+        ),
         ("海运费（一柜三车）,freight,3600美元/柜", "1200"),
         ("контейнер,freight,3600 USD,,3 авто", "1200"),
         ("40HQ (3 cars),freight,1200 USD per car", "1200"),
         ("freight per car in 40HQ (3 cars),freight,$1200", "1200"),
-        ("海运费(一装三),freight,$3600,,项", "1200"),
+        ("海运费(一装三),freight,$3600,,项", ""),
         ("ship (insurance included),freight,$1200", "1200"),
         ("ship,freight,$1200\ninsurance,freight,1%,FOB*110%", "1310"),
-        ("ship,freight,$1200,,票\n保险,freight,货值的0.3%", "1230"),
+        ("ship,freight,$1200\n保险,freight,货值的0.3%", "1230"),
         ("笼车,freight,8400元/台", "1200"),
         ("笼车,freight,8400,,元/台", "1200"),
         ("ship,freight,$1200,,台\n保险,freight,3‰,FOB", "1230"),
@@ -488,7 +488,7 @@ fn car_pays_only_the_rows_of_its_drive() {
             ["1400", "1400", "1600", ""],
         ),
         (
-            "ship,freight,$900\nEV surcharge,freight,$80,,,,,EV\nSUV surcharge,freight,$5",
+            "ship,freight,$900\nEV surcharge,freight,$80,,,,,EV\nSUV surcharge,freight,$5,,,SUV,,,surcharge",
             ["900", "900", "985", ""],
         ),
         (

@@ -19,16 +19,10 @@ impl Accounts for AccountHandlers {
         request: Request<pb::SetUpRequest>,
     ) -> Result<Response<pb::Session>, Status> {
         let request = request.into_inner();
-        let policy = self.accounts.policy_after_set_up(request.strict_sign_in);
-        let (company, credentials) = wire::parse_set_up_request(&request, policy)?;
+        let (company, credentials) = wire::parse_set_up_request(&request)?;
         let session = self
             .accounts
-            .create_first_account(
-                &request.secret,
-                company,
-                credentials,
-                request.strict_sign_in,
-            )
+            .create_first_account(&request.secret, company, credentials)
             .await?;
         Ok(Response::new(wire::encode_session(session)))
     }
@@ -37,8 +31,8 @@ impl Accounts for AccountHandlers {
         &self,
         _: Request<pb::GetSignInPolicyRequest>,
     ) -> Result<Response<pb::SignInPolicy>, Status> {
-        let policy = self.accounts.load_policy().await?;
-        Ok(Response::new(wire::encode_sign_in_policy(policy)))
+        let config = self.accounts.sign_in_config;
+        Ok(Response::new(wire::encode_sign_in_policy(config)))
     }
 
     async fn sign_in(
@@ -62,12 +56,11 @@ impl Accounts for AccountHandlers {
         &self,
         request: Request<pb::ChangePasswordRequest>,
     ) -> Result<Response<pb::Session>, Status> {
-        let policy = self.accounts.load_policy().await?;
         let (credentials, new_password) =
-            wire::parse_change_password_request(request.into_inner(), policy)?;
+            wire::parse_change_password_request(request.into_inner())?;
         let session = self
             .accounts
-            .change_password(credentials, new_password, policy)
+            .change_password(credentials, new_password)
             .await?;
         Ok(Response::new(wire::encode_session(session)))
     }
@@ -140,11 +133,10 @@ impl Accounts for AccountHandlers {
         request: Request<pb::ResetPasswordRequest>,
     ) -> Result<Response<pb::Session>, Status> {
         let request = request.into_inner();
-        let policy = self.accounts.load_policy().await?;
-        let password = wire::parse_new_password_from_reset_request(&request, policy)?;
+        let password = wire::parse_new_password_from_reset_request(&request)?;
         let session = self
             .accounts
-            .reset_password(&request.secret, password, policy)
+            .reset_password(&request.secret, password)
             .await?;
         Ok(Response::new(wire::encode_session(session)))
     }
@@ -210,17 +202,15 @@ impl Accounts for AccountHandlers {
         request: Request<pb::AcceptInvitationRequest>,
     ) -> Result<Response<pb::Session>, Status> {
         let request = request.into_inner();
-        let policy = self.accounts.load_policy().await?;
         let credentials = wire::parse_accept_invitation_request(
             &request,
-            policy,
             self.accounts.clock_and_ids.clock.today_in_china(),
         )?;
         let body = request.body.unwrap_or_default();
 
         let session = self
             .accounts
-            .accept_invitation(&request.secret, credentials, body, policy)
+            .accept_invitation(&request.secret, credentials, body)
             .await?;
         Ok(Response::new(wire::encode_session(session)))
     }

@@ -21,7 +21,7 @@ use crate::accounts::domain::{
 use crate::accounts::peers::{AccountPeerClients, InspectionBodyDetails};
 use crate::accounts::store::{AccountStore, AccountWithPassword, NewSession};
 use crate::secret::hash_secret;
-use crate::{Error, SignInConfig, SignInPolicy};
+use crate::{Error, SignInConfig};
 
 /// Number of random bytes in the secret of a session or an invitation.
 const SECRET_BYTES: usize = 20;
@@ -61,15 +61,6 @@ impl Session {
 }
 
 impl AccountService {
-    pub(crate) async fn load_policy(&self) -> Result<SignInPolicy, Error> {
-        self.store.load_sign_in_policy(self.sign_in_config).await
-    }
-
-    /// The policy that a set-up would put in force.
-    pub(crate) fn policy_after_set_up(&self, is_strict: bool) -> SignInPolicy {
-        SignInPolicy::new(self.sign_in_config, is_strict)
-    }
-
     /// Returns the open invitation with this secret.
     pub(crate) async fn look_up_invitation(&self, secret: &str) -> Result<Invitation, Error> {
         let now = self.clock_and_ids.clock.now();
@@ -92,7 +83,6 @@ impl AccountService {
         set_up_secret: &str,
         company: Organisation,
         credentials: Credentials,
-        is_strict: bool,
     ) -> Result<Session, Error> {
         let invitation = self.look_up_invitation(set_up_secret).await?;
         if invitation.kind != InvitationKind::SetUp || self.store.has_accounts().await? {
@@ -104,16 +94,15 @@ impl AccountService {
             company,
             ..invitation.membership.clone()
         };
-        let policy = self.policy_after_set_up(is_strict);
         let known_words = membership.list_known_words(&credentials.login);
-        self.ensure_hard_to_guess("password", &credentials.password, known_words, policy)
+        self.ensure_hard_to_guess("password", &credentials.password, known_words)
             .await?;
 
         // The clearance service is called before the invitation is used up, so that the link still works if this call fails.
         let tenant = &invitation.membership.tenant;
         self.peers.declare_tenant_has_no_authority(tenant).await?;
 
-        self.create_account(&invitation, membership, credentials, is_strict)
+        self.create_account(&invitation, membership, credentials)
             .await
     }
 
@@ -125,7 +114,6 @@ impl AccountService {
         secret: &str,
         credentials: Credentials,
         inspection_body: InspectionBodyDetails,
-        policy: SignInPolicy,
     ) -> Result<Session, Error> {
         let invitation = self.look_up_invitation(secret).await?;
         // The secret of a set-up or of a password reset is not accepted here.
@@ -142,7 +130,7 @@ impl AccountService {
             return Err(AccountError::LoginTaken.into());
         }
         let known_words = invitation.membership.list_known_words(&credentials.login);
-        self.ensure_hard_to_guess("password", &credentials.password, known_words, policy)
+        self.ensure_hard_to_guess("password", &credentials.password, known_words)
             .await?;
 
         let mut membership = invitation.membership.clone();
@@ -156,8 +144,7 @@ impl AccountService {
                 .await?;
         }
 
-        let is_strict_set_up = false;
-        self.create_account(&invitation, membership, credentials, is_strict_set_up)
+        self.create_account(&invitation, membership, credentials)
             .await
     }
 
@@ -186,7 +173,6 @@ impl AccountService {
         &self,
         credentials: Credentials,
         new_password: String,
-        policy: SignInPolicy,
     ) -> Result<Session, Error> {
         let verified = self.verify_credentials(credentials).await?;
         let account = &verified.account;
@@ -194,7 +180,7 @@ impl AccountService {
         // A few refused choices must not use up the attempts of a person who knows the current password.
         self.store.reset_sign_in_attempts(&account.login).await?;
         let known_words = account.membership.list_known_words(&account.login);
-        self.ensure_hard_to_guess("new_password", &new_password, known_words, policy)
+        self.ensure_hard_to_guess("new_password", &new_password, known_words)
             .await?;
 
         self.replace_password(&verified, new_password, None).await
@@ -206,7 +192,6 @@ impl AccountService {
         &self,
         reset_secret: &str,
         new_password: String,
-        policy: SignInPolicy,
     ) -> Result<Session, Error> {
         let invitation = self.look_up_invitation(reset_secret).await?;
         if invitation.kind != InvitationKind::PasswordReset {
@@ -219,25 +204,23 @@ impl AccountService {
             .account
             .membership
             .list_known_words(&invitation.login);
-        self.ensure_hard_to_guess("password", &new_password, known_words, policy)
+        self.ensure_hard_to_guess("password", &new_password, known_words)
             .await?;
         self.replace_password(&current, new_password, Some(&invitation))
             .await
     }
 
-    /// Refuses a new password that is easy to guess, if the policy is strict.
+    /// Refuses a new password that is easy to guess.
     async fn ensure_hard_to_guess(
         &self,
         field: &str,
         password: &str,
         known_words: Vec<String>,
-        policy: SignInPolicy,
     ) -> Result<(), Error> {
-        let is_refused = policy.strict_passwords
-            && self
-                .passwords
-                .is_easy_to_guess(password, known_words)
-                .await?;
+        let is_refused = self
+            .passwords
+            .is_easy_to_guess(password, known_words)
+            .await?;
 
         let mut violations = Violations::default();
         violations.check(!is_refused, field, || {
@@ -341,7 +324,6 @@ impl AccountService {
         invitation: &Invitation,
         membership: Membership,
         Credentials { login, password }: Credentials,
-        is_strict_set_up: bool,
     ) -> Result<Session, Error> {
         let new_account = AccountWithPassword {
             password_hash: self.passwords.hash(password).await?,
@@ -355,12 +337,7 @@ impl AccountService {
 
         let session = self.new_session(&new_account.account)?;
         self.store
-            .create_account(
-                invitation,
-                &new_account,
-                &session.to_session_record(),
-                is_strict_set_up,
-            )
+            .create_account(invitation, &new_account, &session.to_session_record())
             .await?;
         Ok(session)
     }

@@ -92,8 +92,8 @@ impl SessionExchange {
                 return Ok(Some(session.account));
             }
 
-            let policy = self.store.load_sign_in_policy(self.config).await?;
-            if policy
+            if self
+                .config
                 .idle_timeout()
                 .is_some_and(|limit| idle_time >= limit)
             {

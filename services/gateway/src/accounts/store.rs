@@ -18,8 +18,8 @@ use self::account_row::AccountRow;
 use self::belongings::{end_keys_and_webhooks, loses_rights};
 use self::invitations::{consume_invitation, delete_invitations_made_by, delete_password_resets};
 use self::sessions::{delete_sessions_of, insert_session};
+use crate::Error;
 use crate::accounts::domain::{Account, AccountError, Invitation, MAX_ACCOUNTS};
-use crate::{Error, SignInConfig, SignInPolicy};
 
 /// The tables of accounts, invitations and sessions.
 #[derive(Clone)]
@@ -40,19 +40,6 @@ impl AccountStore {
             .fetch_optional(pool)
             .await)?;
         Ok(id.is_some())
-    }
-
-    /// Completes the configured rules for signing in with what the set-up chose.
-    pub(crate) async fn load_sign_in_policy(
-        &self,
-        config: SignInConfig,
-    ) -> Result<SignInPolicy, Error> {
-        const SQL: &str = "select set_up_at from strict_set_ups limit 1";
-
-        let set_up_at: Option<Instant> = on!(&self.db, |pool| sqlx::query_scalar(SQL)
-            .fetch_optional(pool)
-            .await)?;
-        Ok(SignInPolicy::new(config, set_up_at.is_some()))
     }
 
     /// True if an account has this login, or had it before its removal.
@@ -135,21 +122,18 @@ impl AccountStore {
             .find(|account| account.membership.is_inspector()))
     }
 
-    /// Uses up an invitation, and stores its account with a first session. `is_strict_set_up` also turns on the strict rules.
+    /// Uses up an invitation, and stores its account with a first session.
     pub(crate) async fn create_account(
         &self,
         invitation: &Invitation,
         new_account: &AccountWithPassword,
         session: &NewSession,
-        is_strict_set_up: bool,
     ) -> Result<(), Error> {
         const COUNT: &str =
             "select count(id) from accounts where tenant_id = $1 and removed_at is null";
         const INSERT: &str = "insert into accounts (id, tenant_id, login, password_hash, membership, invited_by, created_at)
             values ($1, $2, $3, $4, $5, $6, $7)
             on conflict (login) do nothing";
-        const MARK_STRICT: &str =
-            "insert into strict_set_ups (set_up_at) values ($1) on conflict (set_up_at) do nothing";
 
         let account = &new_account.account;
         let tenant = account.membership.tenant.as_str();
@@ -178,11 +162,6 @@ impl AccountStore {
                 return Err(AccountError::LoginTaken.into());
             }
 
-            if is_strict_set_up {
-                execute!(&mut *tx, |connection| sqlx::query(MARK_STRICT)
-                    .bind(Instant(account.created_at))
-                    .execute(&mut **connection))?;
-            }
             insert_session(tx, account, session).await
         })
     }

@@ -8,22 +8,23 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
+use crate::SignInConfig;
 use crate::accounts::domain::{
     Account, Invitation, InvitationKind, LinkDisposal, Organisation, normalise_login,
     normalise_password,
 };
-use crate::accounts::policy::SignInPolicy;
 use crate::accounts::service::{Credentials, InvitationRequest, Session};
 
 const MIN_LOGIN_CHARS: usize = 2;
 const MAX_LOGIN_CHARS: usize = 64;
+/// OWASP's minimum for a password without a second factor.
+const MIN_PASSWORD_CHARS: usize = 15;
 const MAX_PASSWORD_CHARS: usize = 128;
 const MAX_COMPANY_NAME_CHARS: usize = 200;
 const MAX_NOTE_CHARS: usize = 100;
 
 pub(crate) fn parse_set_up_request(
     request: &pb::SetUpRequest,
-    policy: SignInPolicy,
 ) -> Result<(Organisation, Credentials), Invalid> {
     let mut violations = Violations::default();
     let company = Organisation {
@@ -34,8 +35,7 @@ pub(crate) fn parse_set_up_request(
         ),
         code: violations.credit_code("company_code", &request.company_code),
     };
-    let credentials =
-        parse_new_credentials(&mut violations, &request.login, &request.password, policy);
+    let credentials = parse_new_credentials(&mut violations, &request.login, &request.password);
 
     violations.finish()?;
     Ok((company, credentials))
@@ -43,15 +43,13 @@ pub(crate) fn parse_set_up_request(
 
 pub(crate) fn parse_accept_invitation_request(
     request: &pb::AcceptInvitationRequest,
-    policy: SignInPolicy,
     today: Date,
 ) -> Result<Credentials, Invalid> {
     let mut violations = Violations::default();
     if let Some(body) = &request.body {
         check_accreditations_are_current(&mut violations, body, today);
     }
-    let credentials =
-        parse_new_credentials(&mut violations, &request.login, &request.password, policy);
+    let credentials = parse_new_credentials(&mut violations, &request.login, &request.password);
 
     violations.finish()?;
     Ok(credentials)
@@ -68,16 +66,10 @@ pub(crate) fn parse_sign_in_request(request: &pb::SignInRequest) -> Result<Crede
 /// Returns the current credentials and the new password.
 pub(crate) fn parse_change_password_request(
     request: pb::ChangePasswordRequest,
-    policy: SignInPolicy,
 ) -> Result<(Credentials, String), Invalid> {
     let mut violations = Violations::default();
     let credentials = parse_sign_in_credentials(&mut violations, &request.login, &request.password);
-    check_new_password(
-        &mut violations,
-        "new_password",
-        &request.new_password,
-        policy,
-    );
+    check_new_password(&mut violations, "new_password", &request.new_password);
 
     violations.finish()?;
     Ok((credentials, request.new_password))
@@ -86,10 +78,9 @@ pub(crate) fn parse_change_password_request(
 /// Returns the new password.
 pub(crate) fn parse_new_password_from_reset_request(
     request: &pb::ResetPasswordRequest,
-    policy: SignInPolicy,
 ) -> Result<String, Invalid> {
     let mut violations = Violations::default();
-    check_new_password(&mut violations, "password", &request.password, policy);
+    check_new_password(&mut violations, "password", &request.password);
 
     violations.finish()?;
     Ok(request.password.clone())
@@ -128,11 +119,11 @@ pub(crate) fn parse_roles_request(
     Ok((violations.finish_with(id)?, roles))
 }
 
-pub(crate) fn encode_sign_in_policy(policy: SignInPolicy) -> pb::SignInPolicy {
+pub(crate) fn encode_sign_in_policy(config: SignInConfig) -> pb::SignInPolicy {
     pb::SignInPolicy {
-        strict_passwords: policy.strict_passwords,
-        idle_minutes: policy.idle_minutes,
-        strict_https: policy.strict_https,
+        strict_passwords: true,
+        idle_minutes: config.idle_minutes,
+        strict_https: true,
     }
 }
 
@@ -208,12 +199,7 @@ fn parse_sign_in_credentials(
     }
 }
 
-fn parse_new_credentials(
-    violations: &mut Violations,
-    login: &str,
-    password: &str,
-    policy: SignInPolicy,
-) -> Credentials {
+fn parse_new_credentials(violations: &mut Violations, login: &str, password: &str) -> Credentials {
     let login = normalise_login(login);
     check_min_length(violations, "login", &login, MIN_LOGIN_CHARS);
     check_max_length(violations, "login", &login, MAX_LOGIN_CHARS);
@@ -224,29 +210,20 @@ fn parse_new_credentials(
         FieldFault::login_characters("may have only letters, digits and . _ - @ +")
     });
 
-    check_new_password(violations, "password", password, policy);
+    check_new_password(violations, "password", password);
     Credentials {
         login,
         password: password.to_owned(),
     }
 }
 
-fn check_new_password(
-    violations: &mut Violations,
-    field: &str,
-    password: &str,
-    policy: SignInPolicy,
-) {
-    // An accent that was sent as a character of its own does not count towards the strict minimum.
+fn check_new_password(violations: &mut Violations, field: &str, password: &str) {
+    // An accent that was sent as a character of its own does not count towards the minimum.
     let normalised = normalise_password(password);
     let is_shorter = normalised.chars().count() < password.chars().count();
-    let counted = if policy.strict_passwords && is_shorter {
-        &normalised
-    } else {
-        password
-    };
+    let counted = if is_shorter { &normalised } else { password };
 
-    check_min_length(violations, field, counted, policy.min_password_chars());
+    check_min_length(violations, field, counted, MIN_PASSWORD_CHARS);
     check_max_length(violations, field, password, MAX_PASSWORD_CHARS);
 }
 

@@ -153,10 +153,15 @@ pub(crate) struct Event {
 }
 
 impl Event {
-    /// Creates the event that follows `head` in the chain.
-    pub(crate) fn following_chain_head(head: &ChainHead, id: Uuid, feed_event: &FeedEvent) -> Self {
+    /// Creates the event that follows `head` in the chain, with a number above `last_skipped`.
+    pub(crate) fn following_chain_head(
+        head: &ChainHead,
+        last_skipped: u64,
+        id: Uuid,
+        feed_event: &FeedEvent,
+    ) -> Self {
         let mut event = Self {
-            sequence: head.sequence + 1,
+            sequence: head.sequence.max(last_skipped) + 1,
             id,
             kind: feed_event.kind.clone(),
             subject: feed_event.subject.clone(),
@@ -307,7 +312,7 @@ mod tests {
             sequence: 0,
             sha256: GENESIS_HASH.into(),
         };
-        Event::following_chain_head(&head, Uuid::nil(), &feed_event(data))
+        Event::following_chain_head(&head, 0, Uuid::nil(), &feed_event(data))
     }
 
     #[test]
@@ -322,6 +327,7 @@ mod tests {
 
         let next = Event::following_chain_head(
             &event.to_chain_head(),
+            0,
             Uuid::nil(),
             &feed_event(json!({})),
         );

@@ -55,6 +55,8 @@ pub(crate) fn event_reader_for(caller: &Caller) -> EventReader {
     let owner = owner_key(caller);
     if owner.is_empty() {
         EventReader::Tenant
+    } else if caller.lacks_company() {
+        EventReader::NoCompany
     } else if caller.is_inspection_body() {
         EventReader::Guest(owner)
     } else if caller.has_role(Role::MarketplaceAgent) {

@@ -6,6 +6,7 @@ mod attempts;
 mod broker;
 mod deliveries;
 mod endpoints;
+pub(crate) mod lost_numbers;
 mod metrics;
 mod rule_changes;
 
@@ -155,6 +156,7 @@ impl EventStore {
             }
 
             let mut head = lock_chain_head(tx, tenant).await?;
+            let last_skipped = lost_numbers::read_last_skipped_number(tx).await?;
             let mut new_events = Vec::with_capacity(feed_events.len());
             for feed_event in feed_events {
                 let is_retained =
@@ -162,7 +164,7 @@ impl EventStore {
                 if is_retained
                     && let Some(id) = identify_new_event(tx, tenant, feed_event, now).await?
                 {
-                    let event = Event::following_chain_head(&head, id, feed_event);
+                    let event = Event::following_chain_head(&head, last_skipped, id, feed_event);
                     head = event.to_chain_head();
                     insert_event(tx, tenant, &event).await?;
                     new_events.push(event);
@@ -216,6 +218,7 @@ impl EventStore {
                     or kind like 'market.%'
                     or kind like 'exchange_rates.%'
                     or ($6 = 'exporter' and exporter = '')
+                    or ($6 = 'no_company' and exporter = '' and coalesce(agent, '') = '')
                     or ($6 = 'agent' and agent is null and kind not like 'case.%'))
             order by sequence
             limit $4";
@@ -248,6 +251,9 @@ impl EventStore {
             let oldest = anchor.sequence;
             return Err(Error::CursorPruned { after, oldest });
         }
+        if after > anchor.sequence && after < newest {
+            self.ensure_event_is_not_lost(tenant, after).await?;
+        }
 
         let mut events: Vec<Event> = rows.into_iter().map(Event::from).collect();
         let more = events.len() > limit as usize;
@@ -264,6 +270,27 @@ impl EventStore {
             has_more: more,
             anchor,
         })
+    }
+
+    /// Fails if the log leaps over this number, because it was restored from an older copy.
+    async fn ensure_event_is_not_lost(&self, tenant: &Tenant, after: u64) -> Result<(), Error> {
+        const SQL: &str = "
+            select coalesce(
+                (select max(sequence) from events where tenant_id = $1 and sequence <= $2),
+                anchor_sequence)
+            from event_logs
+            where tenant_id = $1";
+
+        let last_kept: i64 = on!(&self.db, |pool| sqlx::query_scalar(SQL)
+            .bind(tenant.as_str())
+            .bind(after as i64)
+            .fetch_one(pool)
+            .await)?;
+        let newest = last_kept as u64;
+        if newest < after {
+            return Err(Error::CursorAhead { after, newest });
+        }
+        Ok(())
     }
 
     /// `None` if the log has no event with this number.
@@ -303,23 +330,15 @@ impl EventStore {
         tenant: &Tenant,
         policy: RetentionPolicy,
     ) -> Result<u64, Error> {
-        const ANCHOR: &str = "select anchor_sequence from event_logs where tenant_id = $1";
         const MOVE_ANCHOR: &str =
             "update event_logs set anchor_sequence = $2, anchor_sha256 = $3 where tenant_id = $1";
         const DELETE: &str = "delete from events where tenant_id = $1 and sequence <= $2";
 
         transaction!(self.db, Error, |tx| {
-            let newest = lock_chain_head(tx, tenant).await?.sequence as i64;
-            let last_deleted: i64 = on!(&mut *tx, |connection| sqlx::query_scalar(ANCHOR)
-                .bind(tenant.as_str())
-                .fetch_one(&mut **connection)
-                .await)?;
-
-            let delete_through =
-                find_last_expired_sequence(tx, tenant, policy, last_deleted, newest).await?;
-            if delete_through <= last_deleted {
+            lock_chain_head(tx, tenant).await?;
+            let Some(delete_through) = find_last_expired_sequence(tx, tenant, policy).await? else {
                 return Ok(0);
-            }
+            };
 
             let sha256: String = on!(&mut *tx, |connection| sqlx::query_scalar(READ_HASH)
                 .bind(tenant.as_str())
@@ -381,7 +400,9 @@ impl EventStore {
         }
 
         let head = lock_chain_head(tx, tenant).await?;
-        let event = Event::following_chain_head(&head, feed_event.id(tenant), feed_event);
+        let last_skipped = lost_numbers::read_last_skipped_number(tx).await?;
+        let event =
+            Event::following_chain_head(&head, last_skipped, feed_event.id(tenant), feed_event);
         insert_event(tx, tenant, &event).await?;
         update_chain_head(tx, tenant, &event.to_chain_head()).await?;
 
@@ -424,42 +445,43 @@ impl EventStore {
     }
 }
 
-/// Returns the sequence number up to which the policy lets one transaction delete events; `last_deleted` if none has expired.
+/// Returns the sequence number up to which the policy lets one transaction delete events; `None` if none has expired.
 async fn find_last_expired_sequence(
     tx: &mut Tx,
     tenant: &Tenant,
     policy: RetentionPolicy,
-    last_deleted: i64,
-    newest: i64,
-) -> Result<i64, storage::Error> {
-    const OLDEST_KEPT: &str = "select sequence
+) -> Result<Option<i64>, storage::Error> {
+    const OLDEST: &str = "select sequence, recorded_at
         from events
-        where tenant_id = $1 and sequence <= $3 and recorded_at >= $2
+        where tenant_id = $1
         order by sequence
-        limit 1";
+        limit $2";
+    const LAST_SURPLUS: &str = "select sequence
+        from events
+        where tenant_id = $1
+        order by sequence desc
+        limit 1 offset $2";
 
-    let batch_end = last_deleted + MAX_DELETED_EVENTS;
-    let mut last_expired = last_deleted;
-
-    // Events expire if the log has too many.
+    // Events expire if the log has too many. They are counted, because the numbers can leap.
+    let mut last_surplus: Option<i64> = None;
     if let Some(kept_count) = policy.newest {
-        let kept_count = i64::try_from(kept_count).unwrap_or(i64::MAX);
-        last_expired = last_expired.max(newest - kept_count);
+        last_surplus = on!(&mut *tx, |connection| sqlx::query_scalar(LAST_SURPLUS)
+            .bind(tenant.as_str())
+            .bind(i64::try_from(kept_count).unwrap_or(i64::MAX))
+            .fetch_optional(&mut **connection)
+            .await)?;
     }
 
     // They also expire by age.
-    if let Some(since) = policy.since {
-        let oldest_kept: Option<i64> = on!(&mut *tx, |connection| sqlx::query_scalar(OLDEST_KEPT)
-            .bind(tenant.as_str())
-            .bind(Instant(since))
-            .bind(batch_end)
-            .fetch_optional(&mut **connection)
-            .await)?;
-        let last_too_old = oldest_kept.map_or(newest, |oldest_kept| oldest_kept - 1);
-        last_expired = last_expired.max(last_too_old);
-    }
-
-    Ok(last_expired.min(batch_end))
+    let oldest: Vec<(i64, Instant)> = on!(&mut *tx, |connection| sqlx::query_as(OLDEST)
+        .bind(tenant.as_str())
+        .bind(MAX_DELETED_EVENTS)
+        .fetch_all(&mut **connection)
+        .await)?;
+    let expired = oldest.into_iter().take_while(|(sequence, recorded_at)| {
+        Some(*sequence) <= last_surplus || policy.since.is_some_and(|since| recorded_at.0 < since)
+    });
+    Ok(expired.last().map(|(sequence, _)| sequence))
 }
 
 /// Returns the end of the chain and locks its row, so that numbers follow the order of commits.

@@ -20,7 +20,7 @@ use crate::readiness::domain::{
 };
 use crate::readiness::store::{CatalogueStore, PackedModels};
 use crate::readiness::wire::catalogues::{CatalogueUpload, read_model_rows, refuse_catalogue};
-use crate::rights::owner_key;
+use crate::rights::owner_of_checks;
 
 /// After this time, single checks on every replica use a new catalogue.
 const DIGEST_LIFETIME: Duration = Duration::from_secs(5);
@@ -79,7 +79,7 @@ impl CatalogueService {
         upload: CatalogueUpload,
     ) -> Result<CatalogueSummary, Error> {
         let CatalogueUpload { list, replaces } = upload;
-        let (tenant, party) = (&caller.tenant, owner_key(caller));
+        let (tenant, party) = (&caller.tenant, owner_of_checks(caller).unwrap_or_default());
         let request =
             list.key
                 .to_idempotent_request(caller, "UploadModelCatalogue", self.clock.now());
@@ -144,7 +144,7 @@ impl CatalogueService {
     pub(crate) async fn describe_catalogue(&self, caller: &Caller) -> Result<OwnCatalogue, Error> {
         let summary = self
             .store
-            .find_summary(&caller.tenant, &owner_key(caller))
+            .find_summary(&caller.tenant, &owner_of_checks(caller).unwrap_or_default())
             .await?;
         let uses_catalogue_of_tenant = summary.is_none()
             && self
@@ -167,7 +167,11 @@ impl CatalogueService {
     ) -> Result<OwnCatalogue, Error> {
         let request = key.to_idempotent_request(caller, "DeleteModelCatalogue", self.clock.now());
         self.store
-            .delete_catalogue(&request, &caller.tenant, &owner_key(caller))
+            .delete_catalogue(
+                &request,
+                &caller.tenant,
+                &owner_of_checks(caller).unwrap_or_default(),
+            )
             .await?;
 
         self.digests.invalidate(&caller.tenant).await;
@@ -176,7 +180,7 @@ impl CatalogueService {
 
     /// The catalogue for somebody who waits for an answer. One that takes longer than `limit` goes on loading for later checks.
     pub(crate) async fn find_for_check(&self, caller: &Caller, limit: Duration) -> CatalogueInUse {
-        let party = owner_key(caller);
+        let party = owner_of_checks(caller).unwrap_or_default();
         if let Some(digests) = self.digests.get(&caller.tenant).await {
             let Some(digest) = digests.select_for(&party) else {
                 return CatalogueInUse::None;

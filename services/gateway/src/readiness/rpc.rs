@@ -53,7 +53,7 @@ impl ReadinessHandlers {
             .find_for_check(caller, limit.mul_f64(CATALOGUE_SHARE))
             .await;
         self.service
-            .for_exporter(caller.own_exporter_code())
+            .for_exporter(caller.limit_on_vehicles())
             .with_catalogue(catalogue)
     }
 }

@@ -25,6 +25,7 @@ tongguan_testkit::on_every_database! {
     invalid_list_events_request_reports_every_invalid_field,
     cursor_beyond_the_newest_event_is_out_of_range,
     cursor_with_the_hash_of_another_event_is_out_of_range,
+    cursor_of_a_lost_event_is_out_of_range_also_after_the_log_has_grown,
 }
 
 /// The fixed time of every gateway under test: noon, in seconds since 1970.
@@ -399,6 +400,38 @@ async fn cursor_with_the_hash_of_another_event_is_out_of_range(database: Databas
             .await;
         assert_eq!(code, expected, "{answer}");
     }
+}
+
+async fn cursor_of_a_lost_event_is_out_of_range_also_after_the_log_has_grown(database: Database) {
+    use tongguan_runtime::Service as _;
+
+    let streams = FakeStreams::default();
+    streams.push_case_event("OPENED");
+    let noon = time::OffsetDateTime::from_unix_timestamp(NOON).unwrap();
+    let env = test_env_on(
+        streams.peers_with_events(9),
+        database.clone(),
+        &Tasks::new(),
+    )
+    .await;
+    wait_for_events(&env, 1).await;
+
+    let service = tongguan_gateway::Config::default();
+    service.skip_lost_numbers(&database, noon).await.unwrap();
+    streams.push_case_event("SUBMITTED");
+    streams.push_case_event("WITHDRAWN");
+    wait_for_events(&env, 3).await;
+
+    let (code, refusal) = env.json("GET", "/v1/events?after=2", "").await;
+    assert_eq!(code, 400, "{refusal}");
+    assert_eq!(refusal["details"][0]["metadata"]["newest_cursor"], "1");
+    let token = env.token(&["gateway.read"]);
+    let missed = list_events(&env, &token, 1).await.events;
+    assert_eq!(missed.len(), 2);
+    assert_eq!(
+        list_events(&env, &token, missed[0].sequence).await.events,
+        missed[1..]
+    );
 }
 
 async fn cursor_beyond_the_newest_event_is_out_of_range(database: Database) {

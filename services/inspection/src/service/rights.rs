@@ -31,11 +31,11 @@ pub(crate) struct CallerWithToken {
 
 impl CallerWithToken {
     /// The credit code of the organisation whose records alone the caller may read; `None` if it may read all of its
-    /// tenant. A token without an organisation may report for every body, and so reads all.
+    /// tenant. An inspector's token without an organisation may report for every body, and so reads all.
     pub(super) fn restricted_to_organisation(&self) -> Option<&str> {
         self.caller
             .party()
-            .filter(|_| self.caller.organisation.is_some())
+            .filter(|_| self.caller.organisation.is_some() || self.caller.lacks_company())
     }
 }
 

@@ -1,5 +1,6 @@
 //! A natural person who owns or owned a vehicle; stored only in the vault.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
@@ -13,6 +14,49 @@ pub(crate) struct Owner {
     pub(crate) document_number: String,
     pub(crate) phone: String,
     pub(crate) address: String,
+}
+
+/// What the vault holds about one person. Each author has an entry of its own, so that nobody reads or
+/// overwrites another's by naming the same identity document.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct OwnerEntries {
+    #[serde(flatten)]
+    first: Owner,
+    /// `None` in records of 0.7.0 and earlier.
+    first_author: Option<String>,
+    #[serde(default)]
+    by_later_author: BTreeMap<String, Owner>,
+}
+
+impl OwnerEntries {
+    pub(crate) fn new(author: &str, owner: Owner) -> Self {
+        Self {
+            first: owner,
+            first_author: Some(author.to_owned()),
+            by_later_author: BTreeMap::new(),
+        }
+    }
+
+    /// Adds or replaces the entry of this author.
+    pub(crate) fn with_entry(mut self, author: &str, owner: Owner) -> Self {
+        if self.first_author.as_deref() == Some(author) {
+            self.first = owner;
+        } else {
+            self.by_later_author.insert(author.to_owned(), owner);
+        }
+        self
+    }
+
+    /// `None` if this author has entered nothing since the person was erased.
+    pub(crate) fn into_entry_of(mut self, author: Option<&str>) -> Option<Owner> {
+        if self.first_author.as_deref() == author {
+            return Some(self.first);
+        }
+
+        let later = author.and_then(|author| self.by_later_author.remove(author));
+        // A replica of 0.7.0 rewrites a record without its authors.
+        later.or(self.first_author.is_none().then_some(self.first))
+    }
 }
 
 impl Owner {

@@ -1,6 +1,7 @@
 //! The organisations inside a tenant, and their roles.
 
 use serde::{Deserialize, Serialize};
+use tongguan_access::NO_COMPANY;
 
 /// An organisation inside a tenant.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,5 +26,12 @@ impl PartyRole {
             Self::Agent => "Agent",
             Self::InspectionBody => "InspectionBody",
         }
+    }
+}
+
+impl Party {
+    /// True for an exporter or an agent whose token names no company. Such a party is never stored.
+    pub(crate) fn lacks_company(&self) -> bool {
+        self.code == NO_COMPANY
     }
 }

@@ -21,6 +21,9 @@ pub(crate) struct Provenance {
     /// The exporter or agent that registered the vehicle, if its token named one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) party: Option<Party>,
+    /// The subject that registered the vehicle, if its token was an exporter's or an agent's and named no company.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) registrant_without_company: Option<String>,
     /// Authors of values that were written after the registration, by field.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) authors: BTreeMap<String, Author>,
@@ -35,7 +38,7 @@ pub(crate) struct Provenance {
     /// True if a party that does not hold the vehicle has entered its VIN for a different car.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_contradicted_by_stranger: bool,
-    /// The version in which an exporter took another party's vehicle on its own word, by recording the transfer to itself.
+    /// The version with the transfer, if neither the vehicle's registrant nor the tenant's staff recorded it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) claimed_in_version: Option<i64>,
 }

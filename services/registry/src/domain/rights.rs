@@ -13,6 +13,8 @@ use super::vehicle::Vehicle;
 /// The caller's permissions on vehicles.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Permissions {
+    /// The subject of the caller's token.
+    pub(crate) subject: String,
     /// Credit code of the exporter, if the caller represents a single one.
     pub(crate) exporter: Option<String>,
     /// True if the caller may lift what keeps a vehicle in the country.
@@ -77,6 +79,10 @@ impl<'a> VehicleParties<'a> {
             .or(self.registrant_with_role(PartyRole::Exporter))
     }
 
+    pub(crate) fn transferee(self) -> Option<&'a str> {
+        self.transferee
+    }
+
     /// The party that registered the vehicle, if that is not its exporter.
     pub(crate) fn registrant_other_than_exporter(self) -> Option<&'a str> {
         self.registrant
@@ -90,6 +96,11 @@ impl<'a> VehicleParties<'a> {
             .map(|party| party.code.as_str())
     }
 
+    /// True for a car that no company has registered, and that no exporter holds yet.
+    fn is_common_stock(self) -> bool {
+        self.transferee.is_none() && self.registrant.is_none()
+    }
+
     /// An invited inspection body chooses its own credit code, so it is never the exporter or agent with that code.
     fn is_registered_by(self, party: &Party) -> bool {
         let is_body = |party: &Party| party.role == PartyRole::InspectionBody;
@@ -100,6 +111,9 @@ impl<'a> VehicleParties<'a> {
 
     /// True if `party` finds the vehicle in lists and event streams. `store/read.rs` has the same rule in SQL.
     pub(crate) fn is_listed_for_party(self, party: &Party) -> bool {
+        if party.lacks_company() {
+            return self.is_common_stock();
+        }
         if self.is_registered_by(party) {
             return true;
         }
@@ -120,6 +134,7 @@ impl<'a> VehicleParties<'a> {
         }
 
         match party.role {
+            _ if party.lacks_company() => false,
             PartyRole::Exporter => false,
             // Only another agent's cars are closed to an agent.
             PartyRole::Agent => self.registrant_with_role(PartyRole::Agent).is_none(),
@@ -141,16 +156,30 @@ impl Vehicle {
             .is_some_and(|(party, holder)| party.code != holder && !parties.is_registered_by(party))
     }
 
-    /// The first version whose owner the caller may read. A claim to a vehicle opens no papers that another party entered before.
-    pub(crate) fn first_version_with_readable_owner(&self, permissions: &Permissions) -> i64 {
-        let is_limited = permissions
-            .party
-            .as_ref()
-            .is_some_and(|party| !self.parties().is_registered_by(party));
-        self.provenance
-            .claimed_in_version
-            .filter(|_| is_limited)
-            .unwrap_or(1)
+    /// The first version whose owner the caller may read; `None` if it may read none. Owners that others
+    /// entered are open only to the exporter to which they, or an officer, gave the vehicle.
+    pub(crate) fn first_version_with_readable_owner(
+        &self,
+        permissions: &Permissions,
+    ) -> Option<i64> {
+        if self.may_pass_owner_on(permissions) {
+            return Some(1);
+        }
+
+        let party = permissions.party.as_ref()?;
+        let transfer = self.transfer.as_ref()?;
+        (transfer.exporter == party.code).then(|| self.provenance.claimed_in_version.unwrap_or(1))
+    }
+
+    /// True if the caller registered the vehicle, or acts for the whole tenant.
+    pub(crate) fn may_pass_owner_on(&self, permissions: &Permissions) -> bool {
+        match &permissions.party {
+            None => true,
+            Some(party) if party.lacks_company() => {
+                self.provenance.registrant_without_company.as_ref() == Some(&permissions.subject)
+            }
+            Some(party) => self.parties().is_registered_by(party),
+        }
     }
 
     /// True if the caller may read the vehicle by its VIN.
@@ -172,6 +201,7 @@ impl Vehicle {
         change: &VehicleChange,
     ) -> bool {
         let is_told = permissions.may_buy
+            && !permissions.party.as_ref().is_some_and(Party::lacks_company)
             && (self.transfer.is_some()
                 || matches!(change, VehicleChange::TransferPendingExport(_)));
         !self.is_visible_to(permissions) && !is_told
@@ -242,9 +272,7 @@ impl Vehicle {
         let holder = parties.exporter();
         let is_body = party.role == PartyRole::InspectionBody;
 
-        // A car that the tenant's staff registered, and that no exporter holds yet, is common stock.
-        let is_common_stock = holder.is_none() && parties.registrant.is_none();
-        if !is_body && (holder == Some(&party.code) || is_common_stock) {
+        if !is_body && (holder == Some(&party.code) || parties.is_common_stock()) {
             return Relation::Holder;
         }
 

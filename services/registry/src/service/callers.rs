@@ -57,6 +57,7 @@ impl Service {
         let author = self.author_kind_of(caller);
         if author.is_independent() {
             return Permissions {
+                subject: caller.subject.clone(),
                 exporter: None,
                 supervises: caller.scopes.allows(SUPERVISE_SCOPE),
                 author,
@@ -67,6 +68,7 @@ impl Service {
         }
 
         Permissions {
+            subject: caller.subject.clone(),
             exporter: caller.own_exporter_code().map(str::to_owned),
             supervises: caller.scopes.allows(SUPERVISE_SCOPE),
             author,

@@ -51,7 +51,9 @@ impl Service {
         vehicle.check_acts_for_holder(&permissions)?;
 
         let access = self.new_vault_access(caller, purpose, vin.as_str());
-        let first_version = vehicle.first_version_with_readable_owner(&permissions);
+        let first_version = vehicle
+            .first_version_with_readable_owner(&permissions)
+            .ok_or(Error::NoOwner(vin))?;
         let (person, owner) = self
             .store
             .read_owner(&caller.tenant, vin, first_version, &access)

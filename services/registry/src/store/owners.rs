@@ -6,13 +6,13 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::{ChangeContext, Store};
-use crate::domain::Owner;
+use crate::domain::{Owner, OwnerEntries};
 use crate::error::Error;
 
 /// An owner to be stored in the vault.
 pub(crate) struct OwnerRecord {
     person: Uuid,
-    plain: Vec<u8>,
+    owner: Owner,
     pub(super) fingerprint: Vec<u8>,
 }
 
@@ -26,25 +26,39 @@ pub(super) async fn insert_owner(
     record: &OwnerRecord,
 ) -> Result<(), storage::Error> {
     const INSERT: &str = "\
-        insert into owners (tenant_id, vin, version, person) \
-        values ($1, $2, $3, $4)";
+        insert into owners (tenant_id, vin, version, person, author) \
+        values ($1, $2, $3, $4, $5)";
+
+    let author = match &context.party {
+        None => "staff".to_owned(),
+        Some(party) if party.lacks_company() => format!("subject:{}", context.actor),
+        Some(party) => party.code.clone(),
+    };
+    let add_entry = |stored: Option<Vec<u8>>| {
+        let owner = record.owner.clone();
+        let entries = match stored {
+            Some(stored) => decode_entries(&stored)?.with_entry(&author, owner),
+            None => OwnerEntries::new(&author, owner),
+        };
+        Ok(serde_json::json!(entries).to_string().into_bytes())
+    };
 
     vault
-        .put(
-            tx,
-            &context.tenant,
-            record.person,
-            &record.plain,
-            context.at,
-        )
+        .update(tx, &context.tenant, record.person, context.at, add_entry)
         .await?;
     execute!(&mut *tx, |connection| sqlx::query(INSERT)
         .bind(context.tenant.as_str())
         .bind(vin.as_str())
         .bind(version)
         .bind(record.person)
+        .bind(&author)
         .execute(&mut **connection))?;
     Ok(())
+}
+
+fn decode_entries(plain: &[u8]) -> Result<OwnerEntries, storage::Error> {
+    serde_json::from_slice(plain)
+        .map_err(|_| storage::Error::corrupt("vault_records.sealed", "not an owner"))
 }
 
 impl Store {
@@ -65,7 +79,7 @@ impl Store {
         Ok(Some(OwnerRecord {
             person,
             fingerprint: self.vault.digest(&text).await?,
-            plain: text.into_bytes(),
+            owner,
         }))
     }
 
@@ -113,7 +127,7 @@ impl Store {
     ) -> Result<(Uuid, Result<Owner, time::OffsetDateTime>), Error> {
         const UNDONE: &str = "TRANSFER_PENDING_EXPORT_UNDONE";
         const OWNER: &str = "\
-            select person \
+            select person, author \
             from owners \
             where tenant_id = $1 and vin = $2 and version >= $4 and (version = 1 or version > coalesce(( \
                         select max(version) \
@@ -129,21 +143,20 @@ impl Store {
             limit 1";
 
         transaction!(self.db, Error, |tx| {
-            let person: Option<Uuid> = on!(&mut *tx, |connection| sqlx::query_scalar(OWNER)
-                .bind(tenant.as_str())
-                .bind(vin.as_str())
-                .bind(UNDONE)
-                .bind(first_version)
-                .fetch_optional(&mut **connection)
-                .await)?;
-            let person = person.ok_or(Error::NoOwner(vin))?;
+            let row: Option<(Uuid, Option<String>)> =
+                on!(&mut *tx, |connection| sqlx::query_as(OWNER)
+                    .bind(tenant.as_str())
+                    .bind(vin.as_str())
+                    .bind(UNDONE)
+                    .bind(first_version)
+                    .fetch_optional(&mut **connection)
+                    .await)?;
+            let (person, author) = row.ok_or(Error::NoOwner(vin))?;
 
             match self.vault.read(tx, tenant, person, access).await? {
                 PersonalData::Data(plain) => {
-                    let owner = serde_json::from_slice(&plain).map_err(|_| {
-                        storage::Error::corrupt("vault_records.sealed", "not an owner")
-                    })?;
-                    Ok((person, Ok(owner)))
+                    let owner = decode_entries(&plain)?.into_entry_of(author.as_deref());
+                    Ok((person, Ok(owner.ok_or(Error::NoOwner(vin))?)))
                 }
                 PersonalData::Erased(at) => Ok((person, Err(at))),
                 PersonalData::Nothing => Err(Error::NoOwner(vin)),

@@ -141,7 +141,9 @@ impl Store {
                 }
 
                 // The same rule as in `VehicleParties::is_listed_for_party`.
-                if let Some(party) = party {
+                if party.is_some_and(Party::lacks_company) {
+                    query.push(" and party = '' and exporter = ''");
+                } else if let Some(party) = party {
                     query.push(" and ((party = ").push_bind(party.code.as_str());
                     query.push(" and (party_role = 'InspectionBody') = ");
                     query

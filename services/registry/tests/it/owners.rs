@@ -369,7 +369,8 @@ async fn person_stored_by_an_older_release_with_lower_case_x_is_found(db: Databa
     let older = vault.derive_person_id(&tenant, document_key).await.unwrap();
 
     let mut tx = storage::begin(&db).await.unwrap();
-    let stored = vault.put(&mut tx, &tenant, older, b"{}", noon()).await;
+    let owner = br#"{"name":"","document_type":"","document_number":"","phone":"","address":""}"#;
+    let stored = vault.put(&mut tx, &tenant, older, owner, noon()).await;
     stored.unwrap();
     storage::commit(tx).await.unwrap();
 

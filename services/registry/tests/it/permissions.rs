@@ -61,9 +61,11 @@ async fn transferred_vehicle_is_closed_to_other_exporters(db: Database) {
     let refused = denial_reason(client.read_owner(curious).await);
     assert_eq!(refused, "NOT_EXPORTER_OF_RECORD");
 
-    // If the issuer names no organisations, it serves a single exporter, who may access all vehicles of the tenant.
     let unnamed = env.request_as(Role::Exporter, "", read.clone());
-    client.read_owner(unnamed).await.unwrap();
+    assert_eq!(
+        client.read_owner(unnamed).await.unwrap_err().code(),
+        Code::NotFound
+    );
     let own = env.request_as(Role::Exporter, OWN, read.clone());
     client.read_owner(own).await.unwrap();
     let officer = env.request_as(Role::LicenceOfficer, "", read);

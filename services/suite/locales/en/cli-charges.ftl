@@ -7,7 +7,6 @@ cli-rates-update-hint = For current exchange rates, run: tongguan rates update
 cli-rates-reference = Where no bank's rate is known, the program's reference rates of { $day } count ({ $source }).
 cli-rates-saved = Saved in { $folder }, for `tongguan check FILE`. To update a running suite instead, add --tenant or --token.
 cli-rates-kept = { $source }: { $reason }. The last rates stay in use.
-cli-rates-loaded-jump = Warning: { $source } is loaded, but its rates are far from the last ones ({ $jumps }). If they are wrong, load the right file of the same day.
 cli-rates-unreadable = { $problem }. The file is not used; `tongguan rates update` replaces it.
 costs-buyer-workbook-written = Prices for the buyer, without your columns: { $path }
 costs-seller-workbook-written = Your list with purchase prices and margins; do not send it to a buyer: { $path }

@@ -7,7 +7,6 @@ cli-rates-update-hint = Свежие курсы валют: tongguan rates updat
 cli-rates-reference = Где нет курса банка, действуют встроенные справочные курсы на { $day } ({ $source }).
 cli-rates-saved = Сохранено в { $folder } для `tongguan check ФАЙЛ`. Чтобы обновить работающий сервис, добавьте --tenant или --token.
 cli-rates-kept = { $source }: { $reason }. Действуют прежние курсы.
-cli-rates-loaded-jump = Внимание: файл { $source } загружен, но его курсы сильно отличаются от прежних ({ $jumps }). Если они неверны, загрузите правильный файл за тот же день.
 cli-rates-unreadable = { $problem }. Файл не используется; его заменит `tongguan rates update`.
 costs-buyer-workbook-written = Цены для покупателя, без ваших столбцов: { $path }
 costs-seller-workbook-written = Ваш список с закупочными ценами и наценкой; не отправляйте его покупателю: { $path }

@@ -7,7 +7,6 @@ cli-rates-update-hint = 获取最新汇率请运行：tongguan rates update
 cli-rates-reference = 没有央行汇率的货币，按程序自带的{ $day }参考汇率（{ $source }）折算。
 cli-rates-saved = 已保存到 { $folder }，供 `tongguan check 文件` 使用。如需更新运行中的服务，请加上 --tenant 或 --token。
 cli-rates-kept = { $source }：{ $reason }。继续使用原有汇率。
-cli-rates-loaded-jump = 警告：{ $source } 已加载，但其汇率与上次相差很大（{ $jumps }）。如有误，请加载同一天的正确文件。
 cli-rates-unreadable = { $problem }。该文件未被使用；运行 `tongguan rates update` 可替换它。
 costs-buyer-workbook-written = 给买家的报价（不含原清单各列）：{ $path }
 costs-seller-workbook-written = 含采购价和利润的清单，请勿发给买家：{ $path }

@@ -23,6 +23,7 @@ use tongguan_runtime::lost_data::marker::path_in_data_folder;
 use tongguan_storage::durable;
 use tongguan_vocabulary::{CHINA_OFFSET, Clock, is_from_future};
 
+use super::place::name_folder_beside;
 use super::{
     MANIFEST_FILE, add_path_to_error, create_backup_after, file_size_and_sha256,
     list_files_to_copy, list_sqlite_files, verify_backup,
@@ -170,10 +171,14 @@ impl<'a> BackupFolder<'a> {
 
     /// The copies of all installations, oldest first.
     pub(crate) fn list_copies(&self) -> Vec<BackupCopy> {
-        let mut folders = vec![
-            self.settings.backup_folder(),
-            self.settings.inner_backup_folder(),
-        ];
+        let settings = self.settings;
+        // Copies beside the data folder count also if this user cannot write there.
+        let outer = if settings.backup.folder.as_os_str().is_empty() {
+            name_folder_beside(&settings.data.folder)
+        } else {
+            Some(settings.backup.folder.clone())
+        };
+        let mut folders = Vec::from_iter(outer.into_iter().chain([settings.inner_backup_folder()]));
         folders.dedup_by_key(|folder| fs::canonicalize(folder).ok());
 
         let entries = folders.iter().flat_map(fs::read_dir).flatten().flatten();

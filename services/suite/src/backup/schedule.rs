@@ -171,6 +171,8 @@ impl BackupSchedule {
     async fn check_for_lost_folder(&self) -> storage::Result<()> {
         if self.is_first_start && !BackupFolder::new(&self.settings).list_copies().is_empty() {
             let gateway = open_and_migrate(&self.settings, Role::Gateway).await?;
+            let service = self.settings.service(Role::Gateway);
+            service.skip_lost_numbers(&gateway, self.started_at).await?;
             losses::record(&gateway, ALL_SERVICES, self.started_at).await?;
             storage::close(&gateway).await;
         }

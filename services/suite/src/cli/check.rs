@@ -71,7 +71,7 @@ pub(super) struct CheckArgs {
     /// With a VIN: address of the suite; by default `server.listen` of the configuration.
     #[arg(long, value_name = "URL")]
     server: Option<String>,
-    /// With a VIN: access token, such as from `tongguan token --role exporter --tenant demo`.
+    /// With a VIN: access token, such as from `tongguan token --role integrator --tenant demo`.
     #[arg(long, env = "TONGGUAN_TOKEN", hide_env_values = true)]
     token: Option<String>,
     /// Print the result as JSON.

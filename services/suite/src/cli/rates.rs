@@ -10,11 +10,10 @@ use clap::builder::Resettable;
 use clap::{Arg, Args, Subcommand};
 use tongguan_answer::format_day;
 use tongguan_api::destinations::v1 as pb;
-use tongguan_destinations::banks::describe_jumps;
 use tongguan_runtime::cli::LanguageArgs;
 
 pub(super) use self::files::{read_rate_file, read_saved_rates};
-use self::store::{RateStore, parse_rates};
+use self::store::RateStore;
 use self::update::UpdateArgs;
 use super::token::BearerTokenArgs;
 use super::{CommandError, join_texts, output};
@@ -51,6 +50,8 @@ enum RatesCommand {
         #[arg(required = true, value_name = "FILE")]
         files: Vec<PathBuf>,
         #[command(flatten)]
+        jumps: JumpArgs,
+        #[command(flatten)]
         suite: SuiteArgs,
     },
     /// List the rates that estimates use: the latest day of each bank.
@@ -61,6 +62,13 @@ enum RatesCommand {
         #[command(flatten)]
         suite: SuiteArgs,
     },
+}
+
+#[derive(Debug, Clone, Copy, Args)]
+struct JumpArgs {
+    /// Also take a file in which a rate has risen or fallen more than 1.25 times.
+    #[arg(long)]
+    accept_jumps: bool,
 }
 
 #[derive(Debug, Args)]
@@ -90,18 +98,21 @@ impl RatesArgs {
 
         match &self.command {
             RatesCommand::Update { update, .. } => update.run(&mut store, suite).await,
-            RatesCommand::Load { files, .. } => suite.load_files(&mut store, files).await,
+            RatesCommand::Load { files, jumps, .. } => {
+                suite.load_files(&mut store, files, *jumps).await
+            }
             RatesCommand::List { .. } => suite.list_tables(&mut store).await,
         }
     }
 }
 
 impl SuiteArgs {
-    /// Loads all files, or none if one of them cannot be read.
+    /// Loads the files in order, until the suite refuses one. Loads none if one cannot be read.
     async fn load_files(
         &self,
         store: &mut RateStore,
         paths: &[PathBuf],
+        jumps: JumpArgs,
     ) -> Result<(), CommandError> {
         let files: Vec<_> = paths.iter().map(|path| read_rate_file(path)).collect();
         let problems = join_texts(files.iter().filter_map(|file| file.as_ref().err()), "\n");
@@ -109,24 +120,14 @@ impl SuiteArgs {
             return Err(CommandError::Input(problems));
         }
 
-        // A token that may only load rates still loads them. Its files are compared with the reference rates.
         let language = self.language_args.language();
-        let last_rates = parse_rates(&store.list(language).await.unwrap_or_default());
-
         let mut tables = Vec::new();
         for file in files.into_iter().flatten() {
-            let warning = describe_jumps(&file.table, &last_rates).map(|jumps| {
-                text!(
-                    language,
-                    "cli-rates-loaded-jump",
-                    source = file.origin.as_str(),
-                    jumps = jumps
-                )
-            });
-            tables.push(store.save(file).await?);
-            if let Some(warning) = warning {
-                output::print_notice(&warning);
+            let table = store.save(file, jumps, language).await;
+            if table.is_err() && !tables.is_empty() {
+                self.print_tables(&tables);
             }
+            tables.push(table?);
         }
         self.print_tables(&tables);
         Ok(())

@@ -36,7 +36,13 @@ impl BearerTokenArgs {
             let token = self.token.as_deref().unwrap_or_default();
             return Ok(token.trim().to_owned());
         };
-        Ok(load_token_issuer(settings)?.mint_token(&Grant::new(tenant.clone(), "cli").role(role)))
+        let grant = Grant::new(tenant.clone(), "cli");
+        let grant = match role {
+            // The command names no company, so it acts as the tenant's staff, with an exporter's scopes.
+            Role::Exporter => role.scopes().iter().copied().fold(grant, Grant::scope),
+            _ => grant.role(role),
+        };
+        Ok(load_token_issuer(settings)?.mint_token(&grant))
     }
 }
 

@@ -258,10 +258,12 @@ pub(super) fn check_backups(
         ));
     }
     if settings.backup.folder.as_os_str().is_empty() {
-        findings.push(Finding::notice(
-            part,
-            text!(language, "cli-doctor-same-disk"),
-        ));
+        let message = if settings.backup_folder() == settings.inner_backup_folder() {
+            text!(language, "cli-doctor-backups-inside")
+        } else {
+            text!(language, "cli-doctor-same-disk")
+        };
+        findings.push(Finding::notice(part, message));
     }
     if !others.is_empty() {
         findings.push(Finding::notice(

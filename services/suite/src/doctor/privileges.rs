@@ -104,7 +104,7 @@ pub(super) fn check_provider_rights(settings: &Settings, language: Language) -> 
     findings
 }
 
-/// True if the provider may issue tokens both for an authority's tenant and for another tenant. No listed tenants means all.
+/// True if the provider may issue tokens both for an authority's tenant and for another tenant.
 fn serves_authorities_and_other_tenants(settings: &Settings, issuer: &IssuerConfig) -> bool {
     let authorities = settings.list_authority_tenants();
     let is_authority = |tenant: &String| {
@@ -114,7 +114,7 @@ fn serves_authorities_and_other_tenants(settings: &Settings, issuer: &IssuerConf
     };
 
     let tenants = &issuer.tenants;
-    tenants.is_empty() || (tenants.iter().any(is_authority) && !tenants.iter().all(is_authority))
+    tenants.iter().any(is_authority) && !tenants.iter().all(is_authority)
 }
 
 #[cfg(test)]
@@ -146,9 +146,9 @@ mod tests {
             !check_provider_rights(&settings, Language::English).is_empty()
         };
 
-        assert!(is_reported(&[], &[]));
+        assert!(is_reported(&["*", "commerce"], &[]));
         assert!(is_reported(&["acme", "customs"], &["customs_officer"]));
-        assert!(!is_reported(&[], &["exporter"]));
+        assert!(!is_reported(&[], &[]));
         assert!(!is_reported(&["acme"], &[]));
         assert!(!is_reported(&["commerce", "customs"], &[]));
     }

@@ -51,7 +51,7 @@ async fn fetch_certificates(target: &LoadTarget) -> Result<Vec<pb::Certificate>,
     let service = service_channel(target, "tongguan.clearance.v1.ExportClearance")?;
     let mut client =
         ExportClearanceClient::new(service).max_decoding_message_size(64 * 1024 * 1024);
-    let token = mint_token(target, Actor::Exporter)?;
+    let token = mint_token(target, Actor::Auditor)?;
 
     let mut certificates = Vec::new();
     let mut page_token = String::new();

@@ -411,6 +411,7 @@ async fn load_invented_exchange_rates(target: &LoadTarget) -> Result<Rates, Load
     let service = service_channel(target, "tongguan.destinations.v1.DestinationRules")?;
     let token = mint_personal_token(target, "commerce", Actor::RuleEditor, "rates")?;
     let request = LoadExchangeRatesRequest {
+        accept_jumps: true,
         request_id: String::new(),
         file: file.into(),
     };

@@ -187,7 +187,10 @@ impl Walk {
         let mut terms = self.office.get(&path).await;
         edit(&mut terms);
         self.office
-            .post(&format!("{path}:update"), json!({ "contract": terms }))
+            .post(
+                &format!("{path}:update"),
+                json!({ "contract": terms, "updateMask": "*" }),
+            )
             .await;
     }
 

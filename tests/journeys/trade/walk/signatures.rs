@@ -84,8 +84,12 @@ impl Walk {
     /// Issues or revises the contract of a car, and sends its signed scan.
     async fn sign_contract(&mut self, index: usize) {
         let contract = self.ledger.cars[index].contract.unwrap();
-        let request = json!({ "kind": "sales-contract", "contractId": self.contracts[contract] });
-        let print = text(&self.office.post("/v1/papers:print", request).await["printNumber"]);
+        let print = text(
+            &self
+                .office
+                .issue_sales_contract(&self.contracts[contract])
+                .await["printNumber"],
+        );
         let scan = self.office.send_scan_of_print(&print).await;
 
         self.ledger.note_obsolete_contract(contract);

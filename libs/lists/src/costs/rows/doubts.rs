@@ -58,7 +58,11 @@ impl<'a> RowReader<'a, '_> {
         }
         if is_unusually_high(line) {
             let reason = text!(language, "costs-doubt-high", amount = amount);
-            self.faults.warn(row.name, Column::Amount, &reason);
+            // The amount may be right, so the column Per lets the prices go on.
+            match self.cell(Column::Per).or(self.cell(Column::Cars)) {
+                Some(_) => self.faults.remind(row.name, Column::Amount, &reason),
+                None => self.faults.warn(row.name, Column::Amount, &reason),
+            }
         }
 
         for cell in self.name_and_remarks() {

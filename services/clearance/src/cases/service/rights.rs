@@ -50,7 +50,7 @@ impl Relation {
 pub(crate) fn agent_credit_code(caller: &Caller) -> Option<&str> {
     caller
         .party()
-        .filter(|_| caller.has_role(Role::MarketplaceAgent))
+        .filter(|_| caller.has_role(Role::MarketplaceAgent) && !caller.lacks_company())
 }
 
 /// Returns NotFound if the caller may not read the case.
@@ -70,10 +70,7 @@ pub(crate) fn may_see_company(caller: &Caller, case: &Case) -> bool {
 /// Fails unless the caller is the exporter, an officer or the operator. A scan can name earlier owners, so others who see the
 /// case may not open its files.
 pub(crate) fn ensure_may_read_files(caller: &Caller, case: &Case) -> Result<(), Error> {
-    let is_exporter = match caller.organisation.as_deref() {
-        Some(organisation) => organisation == case.exporter.code,
-        None => caller.has_role(Role::Exporter),
-    };
+    let is_exporter = caller.organisation.as_ref() == Some(&case.exporter.code);
 
     if is_exporter || caller.is_officer() || caller.has_role(Role::Operator) {
         Ok(())
@@ -256,8 +253,8 @@ pub(crate) fn ensure_may_prepare_for(
         };
     }
 
-    // A token that names no organisation is not tied to one exporter, and may prepare any case of its tenant.
-    if organisation.is_none() || caller.has_role(Role::Operator) {
+    let is_tenants_staff = organisation.is_none() && caller.party().is_none();
+    if is_tenants_staff || caller.has_role(Role::Operator) {
         return Ok(());
     }
     ensure_exporter_of_record(caller, exporter)

@@ -120,7 +120,7 @@ impl IssueHistory {
 
         let gone = cars.iter().filter(|id| is_gone(**id)).count();
         let count = draft.vins.len().saturating_sub(gone);
-        if changes.is_empty() && draft.kind.is_issued_by_printing() && count != cars.len() {
+        if changes.is_empty() && draft.kind.is_issuable() && count != cars.len() {
             changes.push(draft.describe_change(
                 "total.cars",
                 cars.len().to_string(),

@@ -30,7 +30,7 @@ impl KnownNumber {
 /// Whether the caller allows a new paper, a revision, or both.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum IssueIntent {
-    /// A download issues a paper, or revises that of its sale.
+    /// Whichever is due. Only for planning, as for a list or a download.
     IssueOrRevise,
     /// Only a new paper.
     Issue,

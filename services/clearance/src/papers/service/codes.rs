@@ -39,7 +39,7 @@ impl Papers {
 
         let is_visible = |vehicle: &VehicleEvidence| {
             caller
-                .own_exporter_code()
+                .limit_on_vehicles()
                 .is_none_or(|own| !vehicle.is_held_by_other_than(own))
         };
         let mut proposals = Vec::with_capacity(queries.len());

@@ -1,4 +1,4 @@
-//! The one way in which a draft is issued, by a download or by `IssuePaper`.
+//! Plans the issue of a draft, and issues it for `IssuePaper`.
 
 use std::sync::Arc;
 
@@ -119,7 +119,7 @@ impl Papers {
             .prepare_issue(chosen, to_print, history, intent)
             .await?;
         let outcome = self.store.issue_print(&issue).await?;
-        // A download of an unchanged paper must not take cars out of their batch.
+        // A repeated call for an unchanged paper must not take cars out of their batch.
         if let Ok(print) = &outcome
             && history
                 .prints

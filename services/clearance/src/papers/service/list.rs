@@ -186,7 +186,7 @@ impl Papers {
                 issued: Vec::new(),
                 unissued: Vec::new(),
             };
-            if view.draft.kind.is_issued_by_printing() {
+            if view.draft.kind.is_issuable() {
                 self.add_issued_papers(&mut view, chosen, &history, &mut cache)
                     .await?;
             }

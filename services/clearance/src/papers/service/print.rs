@@ -33,9 +33,7 @@ pub(crate) struct PrintRequest {
 pub(crate) enum PrintMode {
     /// Records the print, if the caller prepares the cases.
     Record,
-    /// The same, but issues and revises nothing.
-    NeverIssue,
-    /// Records nothing.
+    /// Records nothing, and shows today's values also of an issued paper.
     Preview,
     /// Records nothing, and returns the file without its content.
     ValidateOnly,
@@ -52,11 +50,10 @@ pub(crate) enum PrintTarget {
     Archive,
 }
 
-/// Whether a request may record drafts and issue papers.
+/// Whether a request records drafts, and which form of an outdated paper it gets.
 #[derive(Clone, Copy)]
 struct PrintRun {
     records_drafts: bool,
-    issues: bool,
     /// True if an outdated paper comes as it was issued, instead of as a draft.
     prefers_issued: bool,
 }
@@ -70,7 +67,7 @@ pub(crate) struct PaperFile {
     pub(crate) print_number: String,
     /// `None` for a draft and for an archive.
     pub(crate) issue: Option<IssueMark>,
-    /// Why it was not issued for the chosen cars.
+    /// Why it is not issued for the chosen cars, or lacks today's values.
     pub(crate) warnings: Vec<Text>,
 }
 
@@ -93,10 +90,8 @@ impl Papers {
         let prepares = chosen.caller.require_scope("clearance.write").is_ok()
             && self.ensure_may_prepare_all(&chosen).is_ok();
         let run = PrintRun {
-            records_drafts: prepares
-                && matches!(request.mode, PrintMode::Record | PrintMode::NeverIssue),
-            issues: prepares && request.mode == PrintMode::Record,
-            prefers_issued: request.mode == PrintMode::NeverIssue,
+            records_drafts: prepares && request.mode == PrintMode::Record,
+            prefers_issued: request.mode != PrintMode::Preview,
         };
 
         let only_kind = match request.target {
@@ -126,7 +121,7 @@ impl Papers {
                     draft.formats().contains(&Format::Workbook),
                 )?;
 
-                let paper = if kind.is_issued_by_printing() {
+                let paper = if kind.is_issuable() {
                     let history = self.read_history_of(&chosen).await?;
                     self.choose_issue_or_draft(&chosen, &draft, &history, run)
                         .await?
@@ -157,7 +152,7 @@ impl Papers {
     ) -> Result<PaperFile, Error> {
         let mut papers = Vec::new();
         for draft in &mut drafts {
-            if draft.kind.is_issued_by_printing() {
+            if draft.kind.is_issuable() {
                 papers.extend(self.choose_issues_for_archive(chosen, draft, run).await?);
             } else if draft.is_ready() {
                 papers.push(self.finish_draft(chosen, draft, run).await?);
@@ -239,8 +234,7 @@ impl Papers {
         Ok(papers)
     }
 
-    /// Issues or revises a paper if the request may. Where that would bill a car twice, returns the paper that has all the cars,
-    /// or else a draft with a warning.
+    /// Returns the issued paper that has all the cars, or else a draft. Warns of what stands against issuing it.
     async fn choose_issue_or_draft(
         &self,
         chosen: &SelectedCases,
@@ -251,20 +245,13 @@ impl Papers {
         let (tenant, kind) = (&chosen.caller.tenant, draft.kind);
         let intent = IssueIntent::IssueOrRevise;
 
-        let obstacle = if run.issues {
-            match self.issue_draft(chosen, draft, history, intent).await? {
-                Ok(print) => return self.read_copy(tenant, kind, &print).await,
-                Err(obstacle) => Some(obstacle),
+        let obstacle = match self.plan_issue(chosen, draft, history, &intent).await? {
+            Ok(IssuePlan::Unchanged(paper)) => {
+                return self.read_copy(tenant, kind, &paper.latest).await;
             }
-        } else {
-            match self.plan_issue(chosen, draft, history, &intent).await? {
-                Ok(IssuePlan::Unchanged(paper)) => {
-                    return self.read_copy(tenant, kind, &paper.latest).await;
-                }
-                plan => plan.err(),
-            }
+            plan => plan.err(),
         };
-        let warnings = match &obstacle {
+        let mut warnings = match &obstacle {
             Some(obstacle) => self.describe_obstacle(chosen, obstacle)?,
             None => Vec::new(),
         };
@@ -278,6 +265,9 @@ impl Papers {
             && self.may_read_copy(chosen, paper).await?
         {
             let copy = self.read_copy(tenant, kind, &paper.latest).await?;
+            if obstacle.is_none() {
+                warnings.push(self.library.get()?.phrase_with_arguments("as-issued", &[]));
+            }
             return Ok(PaperToWrite { warnings, ..copy });
         }
 
@@ -294,7 +284,7 @@ impl Papers {
         run: PrintRun,
     ) -> Result<PaperToWrite, Error> {
         ensure_ready(draft)?;
-        let print = if run.records_drafts && !draft.kind.is_issued_by_printing() {
+        let print = if run.records_drafts && !draft.kind.is_issuable() {
             self.record_print(chosen, draft).await?
         } else {
             self.look_up_print(chosen, draft).await?

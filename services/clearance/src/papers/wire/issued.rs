@@ -78,7 +78,7 @@ pub(crate) fn decode_download_request(
 }
 
 fn decode_kind(violations: &mut Violations, name: &str) -> Option<Kind> {
-    let kind = Kind::from_name(name).filter(|kind| kind.is_issued_by_printing());
+    let kind = Kind::from_name(name).filter(|kind| kind.is_issuable());
     violations.check(kind.is_some(), "kind", || {
         FieldFault::not_one_of(&[
             "invoice",

@@ -92,8 +92,9 @@ impl Supervision {
             .await?;
 
         // An exporter named in the request gets a score even if nothing is open.
-        let requested_exporter = Some(scope.exporter)
-            .filter(|exporter| !exporter.is_empty() && caller.can_see_party(exporter));
+        let requested_exporter = Some(scope.exporter).filter(|exporter| {
+            !exporter.is_empty() && !caller.lacks_company() && caller.can_see_party(exporter)
+        });
         let exporters = items.iter().map(|movement| movement.exporter.as_str());
         let scores = self
             .score_exporters(scope, exporters.chain(requested_exporter).collect())

@@ -12,6 +12,7 @@ use super::{decode_choice, decode_facts};
 use crate::cases::domain::{ExporterKind, Trip, checks};
 use crate::cases::service::Page;
 use crate::cases::wire::compliance::{CREDIT_STATE_PREFIX, MAX_APPRAISERS};
+use crate::trade::domain::buyer::is_same_spelling;
 use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::domain::{Buyer, Company, Contract};
@@ -129,6 +130,22 @@ pub(crate) fn decode_create_contract(
         .and_then(|contract| decode_contract_terms(&mut violations, contract))
         .map(|terms| NewContract { terms, clauses });
     Ok((request_id, violations.finish_with(contract)?))
+}
+
+/// True if the request states a new buyer, who must not get the address of the stored one.
+pub(crate) fn names_other_buyer(
+    request: &pb::UpdateContractRequest,
+    stored: &pb::Contract,
+) -> bool {
+    let name_in = |contract: &pb::Contract| Some(contract.buyer.as_ref()?.name.clone());
+    let stated_name = request.contract.as_ref().and_then(name_in);
+
+    stated_name
+        .filter(|name| !name.is_empty())
+        .is_some_and(|name| {
+            let is_same = || is_same_spelling(&name, &name_in(stored).unwrap_or_default());
+            !request.same_buyer.unwrap_or_else(is_same)
+        })
 }
 
 pub(crate) fn decode_update_contract(

@@ -1,14 +1,47 @@
 //! Changes the fields of a stored message that an `update_mask` names.
 
-use prost_reflect::DynamicMessage;
+use prost_reflect::{DynamicMessage, ReflectMessage as _};
 use tongguan_api::FieldMask;
 use tongguan_rpc::{Invalid, Violations, violation};
 use tongguan_vocabulary::FieldFault;
 
-/// The paths of a mask; `None` if the request replaces everything, as it does without paths or with `*`.
-pub(crate) fn decode_paths(mask: Option<&FieldMask>) -> Option<&[String]> {
-    let paths = mask?.paths.as_slice();
-    (!paths.is_empty() && paths != ["*"]).then_some(paths)
+/// The messages inside a company or a contract whose fields change one by one.
+const RECORDS: [&str; 2] = ["Buyer", "ContractClauses"];
+
+pub(crate) fn has_paths(mask: Option<&FieldMask>) -> bool {
+    mask.is_some_and(|mask| !mask.paths.is_empty())
+}
+
+/// The paths that a request changes, as in AIP-134: those of its mask, or else the fields that are set.
+/// `None` for the mask `*`, which replaces everything.
+pub(crate) fn select_paths<M: prost::Name>(
+    mask: Option<&FieldMask>,
+    stated: &M,
+) -> Option<Vec<String>> {
+    match mask.map_or(&[][..], |mask| &mask.paths) {
+        [] => Some(to_dynamic(stated).map_or_default(|stated| list_set_fields(&stated))),
+        [path] if path == "*" => None,
+        paths => Some(paths.to_vec()),
+    }
+}
+
+/// The dotted paths of the fields that are set. A list is one value, and so is a message that has a
+/// meaning only as a whole, such as a date, a sum of money, or a text with its translations.
+fn list_set_fields(message: &DynamicMessage) -> Vec<String> {
+    let mut paths = Vec::new();
+    for (field, value) in message.fields() {
+        let record = value
+            .as_message()
+            .filter(|inner| RECORDS.contains(&inner.descriptor().name()));
+        match record {
+            Some(record) => {
+                let inner_paths = list_set_fields(record).into_iter();
+                paths.extend(inner_paths.map(|path| format!("{}.{path}", field.name())));
+            }
+            None => paths.push(field.name().to_owned()),
+        }
+    }
+    paths
 }
 
 /// Returns `stored` with the values of `stated` at these paths. A value that `stated` lacks is cleared.

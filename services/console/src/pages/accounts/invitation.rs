@@ -5,9 +5,9 @@ use tongguan_api::gateway::v1::{AcceptInvitationRequest, Invitation, ResetPasswo
 use tongguan_language::Language;
 
 use super::{
-    FormPage, add_session_error_to_form, describe_roles, has_strict_passwords, inspection_body,
-    is_form_submission, look_up_invitation, new_account_controls, new_password_control,
-    read_valid_form, render_invalid_link, request_session,
+    FormPage, add_session_error_to_form, describe_roles, inspection_body, is_form_submission,
+    look_up_invitation, new_account_controls, new_password_control, read_valid_form,
+    render_invalid_link, request_session,
 };
 use crate::ConsoleState;
 use crate::address;
@@ -54,7 +54,7 @@ async fn create_account(
     }
     form = form.section(
         text!(language, "accounts-my-account"),
-        new_account_controls(language, has_strict_passwords(console, request).await),
+        new_account_controls(language),
     );
 
     if is_form_submission(request) && read_valid_form(&mut form, request) {
@@ -119,11 +119,8 @@ async fn reset_password(
 ) -> Page {
     let language = request.language;
     let label = text!(language, "accounts-new-password");
-    let is_strict = has_strict_passwords(console, request).await;
-    let mut form = Form::new(language).section(
-        "",
-        [new_password_control(language, "password", label, is_strict)],
-    );
+    let mut form =
+        Form::new(language).section("", [new_password_control(language, "password", label)]);
 
     if is_form_submission(request) && read_valid_form(&mut form, request) {
         let body = ResetPasswordRequest {

@@ -3,8 +3,8 @@
 use tongguan_api::gateway::v1::ChangePasswordRequest;
 
 use super::{
-    FormPage, NoticePage, add_session_error_to_form, describe_roles, has_strict_passwords,
-    is_form_submission, new_password_control, read_valid_form, request_session,
+    FormPage, NoticePage, add_session_error_to_form, describe_roles, is_form_submission,
+    new_password_control, read_valid_form, request_session,
 };
 use crate::address::{self, Address as _};
 use crate::controls::{Control, Form, Input};
@@ -41,7 +41,6 @@ pub(super) async fn handle_password_form(_: address::Account, context: PageConte
             language,
             "new_password",
             text!(language, "accounts-new-password"),
-            has_strict_passwords(&context.console, request).await,
         ),
     ];
     let mut form =

@@ -19,9 +19,6 @@ use crate::pages::language::remember_language;
 use crate::pages::{Page, PublicContext, sign_in};
 use crate::texts::text;
 
-/// A new installation has no scripts yet that stricter rules for passwords and sessions could break.
-const STRICT_SIGN_IN: bool = true;
-
 /// Shows or handles the first form of a new installation, which creates the company and its first account.
 pub(super) async fn handle_set_up_form(
     address::SetUp(secret): address::SetUp,
@@ -49,23 +46,17 @@ pub(super) async fn handle_set_up_form(
         .section(text!(language, "accounts-my-company"), company)
         .section(
             text!(language, "accounts-my-account"),
-            new_account_controls(language, STRICT_SIGN_IN),
+            new_account_controls(language),
         );
 
     if is_form_submission(&request) && read_valid_form(&mut form, &request) {
         let body = SetUpRequest {
             secret,
             password: request.untrimmed_field("password").to_owned(),
-            strict_sign_in: STRICT_SIGN_IN,
             ..form.to_request()?
         };
         match request_session(&console, &request, &body).await {
             Ok(session) => {
-                // The set-up has changed the policy, and the first cookie must follow it.
-                console.https_mode.invalidate();
-                let mut request = BrowserRequest::clone(&request);
-                request.load_https_mode(&console).await;
-
                 // The account exists now. If the company could not be stored, its own page asks for it again.
                 let next = match save_company(&console, &request, &session).await {
                     Ok(()) => address::Home.into(),

@@ -3,6 +3,7 @@
 use axum::body::Body;
 use http::Response;
 use serde_json::{Value, json};
+use tongguan_api::FieldMask;
 use tongguan_api::clearance::v1::{Company, CreditState, GetCompanyRequest, SaveCompanyRequest};
 use tongguan_api::google::r#type::Date;
 use tongguan_api::registry::v1::TransferPendingExport;
@@ -90,11 +91,21 @@ pub(super) async fn save(_: address::Company, context: PageContext) -> Page {
         return Ok(saved);
     }
 
-    let request: SaveCompanyRequest = form.to_request_over(stored)?;
+    let request = SaveCompanyRequest {
+        update_mask: Some(mask_of_all_fields()),
+        ..form.to_request_over(stored)?
+    };
     Ok(match form.accept(context.gateway.call(&request).await)? {
         Some(_) => saved,
         None => render_form(&context, form, &stored_code),
     })
+}
+
+/// The mask of a form that shows a whole record, so that a field which the user empties is cleared.
+pub(super) fn mask_of_all_fields() -> FieldMask {
+    FieldMask {
+        paths: vec!["*".to_owned()],
+    }
 }
 
 pub(super) fn series_control(name: &str, label: &str, language: Language) -> Control {

@@ -267,6 +267,7 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
             },
             correct_departed_cars: !form.value(CORRECT_DEPARTED).is_empty(),
             contract: Some(contract),
+            update_mask: Some(super::company::mask_of_all_fields()),
             ..Default::default()
         };
         context.gateway.call(&request).await

@@ -61,7 +61,6 @@ pub(super) async fn print_named_file(
     scope: &PaperScope,
     mut body: PrintPaperRequest,
 ) -> Result<PrintedFile, ApiError> {
-    body.never_issue = true;
     match scope {
         PaperScope::Batch(id) => body.batch_id.clone_from(id),
         PaperScope::Cases(ids) => body.case_ids.clone_from(ids),

@@ -5,11 +5,11 @@ use tongguan_storage::Database;
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 
 use super::{new_invitation, new_password_reset_invitation, store_invitation_with_new_secret};
+use crate::Error;
 use crate::accounts::domain::{
     FIRST_ACCOUNT_ROLES, InvitationKind, Membership, Organisation, normalise_login,
 };
 use crate::accounts::store::AccountStore;
-use crate::{Error, SignInConfig, SignInPolicy};
 
 /// Stands for the operator as the author of an invitation. No login has a space.
 const OPERATOR: &str = "command line";
@@ -32,11 +32,6 @@ impl OperatorAccounts {
     /// True once the installation has its first account.
     pub async fn is_set_up(&self) -> Result<bool, Error> {
         self.store.has_accounts().await
-    }
-
-    /// Returns the rules for signing in that are in force with this configuration.
-    pub async fn load_sign_in_policy(&self, config: SignInConfig) -> Result<SignInPolicy, Error> {
-        self.store.load_sign_in_policy(config).await
     }
 
     /// Returns a new secret for the set-up of a company in this tenant; `None` if the installation has accounts already.

@@ -118,7 +118,6 @@ pub(super) async fn serve_paper_download(
                 manufacturer: query_parameter(parts, &["manufacturer"]),
                 validate_only: was_sent_as_head(parts),
                 preview: is_switched_on(parts, &["preview"]),
-                never_issue: is_switched_on(parts, &["neverIssue", "never_issue"]),
             };
             download_paper(routes, parts, request).await
         }
@@ -293,11 +292,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
     );
     let preview = json!({
         "name": "preview", "in": "query", "required": false, "schema": { "type": "boolean" },
-        "description": "If true, no print is recorded, and no invoice is issued.",
-    });
-    let never_issue = json!({
-        "name": "neverIssue", "in": "query", "required": false, "schema": { "type": "boolean" },
-        "description": "If true, an issued paper comes as it was issued, and none is issued or revised.",
+        "description": "If true, the paper has today's values, and is a draft unless it was issued with them. No print is logged.",
     });
     let print_number = openapi_string_parameter(
         "printNumber",
@@ -340,7 +335,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
                 "getBatchPaper",
                 "Returns a paper of a licence batch, as `PrintPaper` does.",
                 &[PDF_TYPE, WORKBOOK_TYPE],
-                json!([batch, kind, language, maker, preview, never_issue]),
+                json!([batch, kind, language, maker, preview]),
             ),
         ),
         (
@@ -349,7 +344,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
                 "getBatchPapers",
                 "Returns all ready papers of a licence batch as a ZIP.",
                 &[ZIP_TYPE],
-                json!([batch, language, preview, never_issue]),
+                json!([batch, language, preview]),
             ),
         ),
         (
@@ -358,7 +353,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
                 "getContractPaper",
                 "Returns the sales contract of a contract, as `PrintPaper` does.",
                 &[PDF_TYPE, WORKBOOK_TYPE],
-                json!([contract, contract_kind, language, preview, never_issue]),
+                json!([contract, contract_kind, language, preview]),
             ),
         ),
         (
@@ -367,7 +362,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
                 "getPaper",
                 "Returns a paper of chosen cases, as `PrintPaper` does.",
                 &[PDF_TYPE, WORKBOOK_TYPE],
-                json!([kind, cases, language, maker, preview, never_issue]),
+                json!([kind, cases, language, maker, preview]),
             ),
         ),
         (
@@ -376,7 +371,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
                 "getPapers",
                 "Returns all ready papers of chosen cases as a ZIP.",
                 &[ZIP_TYPE],
-                json!([cases, language, preview, never_issue]),
+                json!([cases, language, preview]),
             ),
         ),
         (

@@ -1,5 +1,7 @@
 //! Which of a tenant's events and webhook endpoints a party may see.
 
+use tongguan_access::NO_COMPANY;
+
 use super::Event;
 
 /// The reader of events, or the owner of a webhook endpoint. A party is named by its credit code.
@@ -11,6 +13,8 @@ pub(crate) enum EventReader {
     Exporter(String),
     /// An agent also sees what older versions stored, because they did not record agents.
     Agent(String),
+    /// An exporter or an agent without a company sees only what belongs to no company.
+    NoCompany,
     /// Any other party, such as an inspection body, sees only its own.
     Guest(String),
 }
@@ -20,6 +24,7 @@ impl EventReader {
     pub(crate) fn from_stored_columns(kind: Option<&str>, credit_code: String) -> Self {
         match kind {
             _ if credit_code.is_empty() => Self::Tenant,
+            _ if credit_code == NO_COMPANY => Self::NoCompany,
             None | Some("exporter") => Self::Exporter(credit_code),
             Some("agent") => Self::Agent(credit_code),
             Some(_) => Self::Guest(credit_code),
@@ -32,6 +37,7 @@ impl EventReader {
             Self::Tenant => "tenant",
             Self::Exporter(_) => "exporter",
             Self::Agent(_) => "agent",
+            Self::NoCompany => "no_company",
             Self::Guest(_) => "guest",
         }
     }
@@ -40,6 +46,7 @@ impl EventReader {
     pub(crate) fn party_credit_code(&self) -> &str {
         match self {
             Self::Tenant => "",
+            Self::NoCompany => NO_COMPANY,
             Self::Exporter(party) | Self::Agent(party) | Self::Guest(party) => party,
         }
     }
@@ -59,6 +66,9 @@ impl EventReader {
                 Self::Exporter(_) => is_own || event.exporter.is_empty(),
                 Self::Agent(_) => {
                     is_own || (event.agent.is_none() && !event.kind.starts_with("case."))
+                }
+                Self::NoCompany => {
+                    event.exporter.is_empty() && event.agent.as_deref().is_none_or(str::is_empty)
                 }
                 Self::Guest(_) => is_own,
             }

@@ -77,13 +77,14 @@ impl EventStore {
     pub(crate) async fn oldest_unpublished_event_time(
         &self,
     ) -> Result<Option<OffsetDateTime>, Error> {
-        // The next event to publish follows the last published one or the last deleted one (the anchor), whichever is later.
-        const SQL: &str = "select min(e.recorded_at)
+        const SQL: &str = "select min((
+                select e.recorded_at
+                from events e
+                where e.tenant_id = l.tenant_id and e.sequence > coalesce(c.last_sequence, 0)
+                order by e.sequence
+                limit 1))
             from event_logs l
-            left join broker_cursors c on c.tenant_id = l.tenant_id
-            join events e on e.tenant_id = l.tenant_id
-                and e.sequence = 1 + case when c.last_sequence > l.anchor_sequence
-                    then c.last_sequence else l.anchor_sequence end";
+            left join broker_cursors c on c.tenant_id = l.tenant_id";
 
         let oldest: Option<Instant> = on!(&self.db, |pool| sqlx::query_scalar(SQL)
             .fetch_one(pool)
@@ -144,7 +145,7 @@ mod tests {
         oldest_unpublished_event_skips_published_and_deleted_events,
     }
 
-    const PRUNED: &str = "update event_logs set anchor_sequence = 2";
+    const PRUNED: &str = "delete from events where sequence <= 2";
 
     fn minutes_after_noon(number: i64) -> OffsetDateTime {
         noon() + Duration::minutes(number)

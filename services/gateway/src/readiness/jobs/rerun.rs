@@ -40,10 +40,11 @@ impl JobService {
         let job = Job {
             packed: source.packed,
             list: source.list,
-            // Early versions did not record the exporter, who must not learn about the cars of another one.
-            exporter: source
-                .exporter
-                .or(caller.own_exporter_code().map(str::to_owned)),
+            // Whoever made the job, the caller must not learn about the cars of another exporter.
+            exporter: caller
+                .limit_on_vehicles()
+                .map(str::to_owned)
+                .or(source.exporter),
             party: source.party,
             basis,
             ..Job::start(

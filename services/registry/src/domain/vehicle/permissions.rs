@@ -33,8 +33,8 @@ impl Vehicle {
             return Err(ChangeRefusal::OfficersOnly { of: restriction });
         }
 
-        if self.transfer.is_none() && after.transfer.is_some() {
-            let is_claim = self.check_acts_for_holder(permissions).is_err();
+        if after.transfer.is_some() && self.parties().transferee() != after.parties().transferee() {
+            let is_claim = !self.may_pass_owner_on(permissions);
             after.provenance.claimed_in_version = is_claim.then_some(after.version);
         }
         after.record_provenance(self, change, editor)?;

@@ -50,7 +50,12 @@ impl Vehicle {
     /// that the vehicle starts with.
     pub(crate) fn set_registrant(&mut self, permissions: &Permissions) {
         self.provenance.registered_by = permissions.author;
-        self.provenance.party.clone_from(&permissions.party);
+        match &permissions.party {
+            Some(party) if party.lacks_company() => {
+                self.provenance.registrant_without_company = Some(permissions.subject.clone());
+            }
+            party => self.provenance.party.clone_from(party),
+        }
         for reading in &mut self.readings {
             reading.set_author(permissions.author);
         }

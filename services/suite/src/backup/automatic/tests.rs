@@ -8,7 +8,7 @@ use super::*;
 const START: OffsetDateTime = datetime!(2026-03-02 04:00 UTC);
 
 pub(in crate::backup) async fn install(folder: &Path) -> Settings {
-    let settings = Settings::in_folder(folder);
+    let settings = Settings::in_folder(&folder.join("data"));
     for role in Role::ALL {
         close(&connect(&settings.database(role)).await.unwrap()).await;
     }
@@ -40,6 +40,24 @@ fn list_days(backups: &BackupFolder<'_>) -> Vec<i64> {
         .iter()
         .map(|copy| (copy.made_at - START).whole_days())
         .collect()
+}
+
+#[tokio::test]
+async fn copies_lie_beside_any_data_folder_and_those_inside_are_still_found() {
+    let folder = tempfile::tempdir().unwrap();
+    let settings = install(folder.path()).await;
+    let inside = with_room(&settings).inside_data_folder();
+    copy_on_day(&inside, 0, Retention::KeepAll).await.unwrap();
+
+    let copy = copy_on_day(&with_room(&settings), 1, Retention::KeepAll)
+        .await
+        .unwrap();
+
+    assert!(
+        copy.starts_with(folder.path().join("data-backups")),
+        "{copy:?}"
+    );
+    assert_eq!(list_days(&with_room(&settings)), [0, 1]);
 }
 
 #[tokio::test]

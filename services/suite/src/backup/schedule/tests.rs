@@ -22,7 +22,7 @@ struct Office {
 
 impl Office {
     async fn open(folder: &Path, change_settings: impl FnOnce(&mut Settings)) -> Self {
-        let mut settings = install(&folder.join("data")).await;
+        let mut settings = install(folder).await;
         change_settings(&mut settings);
         let gateway = open_and_migrate(&settings, Role::Gateway).await.unwrap();
         Self {

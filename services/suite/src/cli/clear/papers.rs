@@ -253,12 +253,24 @@ impl PaperWriter {
         }
     }
 
-    /// Saves one paper in each of its formats.
+    /// Saves one paper in each of its formats. An invoice or a packing list is issued first.
     async fn write_paper(
         &mut self,
         selection: &clearance::ListPapersRequest,
         paper: &clearance::Paper,
     ) -> Result<(), PaperError> {
+        if paper.issued_by_printing {
+            let request = clearance::IssuePaperRequest {
+                batch_id: selection.batch_id.clone(),
+                case_ids: selection.case_ids.clone(),
+                kind: paper.kind.clone(),
+                ..Default::default()
+            };
+            self.papers
+                .issue_paper(self.actors.as_exporter(request))
+                .await?;
+        }
+
         for format in &paper.formats {
             let request = clearance::PrintPaperRequest {
                 batch_id: selection.batch_id.clone(),

@@ -13,8 +13,8 @@ use tongguan_rpc::Channel;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
-use super::SuiteArgs;
 use super::files::{read_saved_rates, save_rate_file};
+use super::{JumpArgs, SuiteArgs};
 use crate::Settings;
 use crate::cli::{CommandError, join_texts, open_channel, server_url};
 use crate::client::with_bearer;
@@ -79,6 +79,8 @@ impl RateStore {
     pub(super) async fn save(
         &mut self,
         file: RateFile,
+        jumps: JumpArgs,
+        language: Language,
     ) -> Result<pb::ExchangeRateTable, CommandError> {
         match self {
             Self::Folder(folder) => {
@@ -93,19 +95,27 @@ impl RateStore {
                 let request = pb::LoadExchangeRatesRequest {
                     request_id: String::new(),
                     file: file.bytes.into(),
+                    accept_jumps: jumps.accept_jumps,
                 };
                 client
                     .load_exchange_rates(with_bearer(token, request))
                     .await
                     .map(tonic::Response::into_inner)
-                    .map_err(|status| to_load_error(status, server, &file.origin))
+                    .map_err(|status| to_load_error(status, server, &file.origin, language))
             }
         }
     }
 }
 
 /// Names the file if the suite refuses its content, and otherwise the suite.
-fn to_load_error(status: Status, server: &str, origin: &str) -> CommandError {
+fn to_load_error(status: Status, server: &str, origin: &str, language: Language) -> CommandError {
+    if let Some(info) = status.get_details_error_info()
+        && let Some(jumps) = info.metadata.get("jumps")
+    {
+        let reason = tongguan_language::text!(language, "cli-rates-jump", jumps = jumps.as_str());
+        return CommandError::Input(format!("{origin}: {reason}"));
+    }
+
     let Some(details) = status.get_details_bad_request() else {
         return CommandError::call_error_mapper(server, "destinations")(status);
     };

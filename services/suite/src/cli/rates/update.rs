@@ -7,8 +7,8 @@ use reqwest::Url;
 use tongguan_destinations::banks::{BANK_ADDRESSES, RateUpdate, describe_address};
 use tongguan_vocabulary::Clock;
 
-use super::SuiteArgs;
 use super::store::{RateStore, parse_rates};
+use super::{JumpArgs, SuiteArgs};
 use crate::cli::{CommandError, output};
 use crate::texts::text;
 
@@ -20,9 +20,8 @@ pub(super) struct UpdateArgs {
     /// Seconds after which a download is given up.
     #[arg(long, value_name = "SECONDS", default_value_t = RateUpdate::DEFAULT_TIMEOUT.as_secs(), value_parser = clap::value_parser!(u64).range(1..=600))]
     timeout: u64,
-    /// Also take a file in which a rate has risen or fallen more than 1.25 times.
-    #[arg(long)]
-    accept_jumps: bool,
+    #[command(flatten)]
+    jumps: JumpArgs,
 }
 
 impl UpdateArgs {
@@ -37,7 +36,7 @@ impl UpdateArgs {
 
         let update = RateUpdate {
             timeout: Duration::from_secs(self.timeout),
-            accepts_jumps: self.accept_jumps,
+            accepts_jumps: self.jumps.accept_jumps,
             today: Clock::system().today_in_china(),
             language,
         };
@@ -56,7 +55,7 @@ impl UpdateArgs {
                             jumps = jumps
                         )
                     }));
-                    tables.push(store.save(file).await?);
+                    tables.push(store.save(file, self.jumps, language).await?);
                 }
                 Err(reason) => problems.push(text!(
                     language,

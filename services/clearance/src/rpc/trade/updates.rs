@@ -1,4 +1,4 @@
-//! Changes some fields of a company or a contract: reads the record, and stores it whole with the new values.
+//! Changes a company or a contract: reads the record, and stores it whole with the new values.
 
 use tongguan_access::Caller;
 use tongguan_api::clearance::v1 as pb;
@@ -12,40 +12,59 @@ use crate::wire::decode_id;
 /// How often an update without an etag is tried while others change the same record.
 const MAX_ATTEMPTS: usize = 5;
 
-pub(super) async fn update_company_fields(
+pub(super) async fn save_company(
     trade: &Trade,
     caller: &Caller,
     request: &pb::SaveCompanyRequest,
-    paths: &[String],
 ) -> Result<CompanyView, Error> {
     let stated = request.company.clone().unwrap_or_default();
 
     // `UpdateContract` reads the etag of the record, so a caller may well send it there.
     let stated_etag = choose_etag(&request.etag, &stated.etag);
 
+    let store = async |company, etag: &str| {
+        let company = contracts::decode_company(company)?;
+        trade
+            .save_company(caller, company, etag, request.confirms_numbers)
+            .await
+    };
+
+    let Some(paths) = &update_mask::select_paths(request.update_mask.as_ref(), &stated) else {
+        return store(request.company.clone(), stated_etag).await;
+    };
+
     repeat_on_conflict(stated_etag, || async {
-        let stored = pb::Company::from(trade.get_company(caller, &stated.code).await?);
+        let stored = match trade.get_company(caller, &stated.code).await {
+            // The first call creates the company.
+            Err(Error::TradeRecordNotFound { .. })
+                if !update_mask::has_paths(request.update_mask.as_ref()) =>
+            {
+                return store(request.company.clone(), stated_etag).await;
+            }
+            stored => pb::Company::from(stored?),
+        };
         let mut merged = update_mask::apply_paths(&stored, &stated, paths)?;
         merged.code.clone_from(&stored.code);
         merged.clauses = choose_clauses(merged.clauses, paths);
 
-        let company = contracts::decode_company(Some(merged))?;
-        let etag = choose_etag(stated_etag, &stored.etag);
-        trade
-            .save_company(caller, company, etag, request.confirms_numbers)
-            .await
+        store(Some(merged), choose_etag(stated_etag, &stored.etag)).await
     })
     .await
 }
 
-pub(super) async fn update_contract_fields(
+pub(super) async fn update_contract(
     trade: &Trade,
     caller: &Caller,
     request: &pb::UpdateContractRequest,
-    paths: &[String],
 ) -> Result<UpdatedContract, Error> {
-    let id = decode_id("contract_id", &request.contract_id)?;
     let stated = request.contract.clone().unwrap_or_default();
+    let Some(paths) = &update_mask::select_paths(request.update_mask.as_ref(), &stated) else {
+        let update = contracts::decode_update_contract(request.clone())?;
+        return trade.update_contract(caller, &update).await;
+    };
+
+    let id = decode_id("contract_id", &request.contract_id)?;
+    let has_mask = update_mask::has_paths(request.update_mask.as_ref());
     let names_tax_number = paths
         .iter()
         .any(|path| path == "buyer" || path == "buyer.tax_number");
@@ -53,6 +72,16 @@ pub(super) async fn update_contract_fields(
     repeat_on_conflict(&stated.etag, || async {
         let stored = pb::Contract::from(trade.get_contract(caller, id).await?);
         let mut merged = update_mask::apply_paths(&stored, &stated, paths)?;
+        if !has_mask {
+            if contracts::names_other_buyer(request, &stored) {
+                merged.buyer.clone_from(&stated.buyer);
+            }
+            if let (Some(facts), Some(stored_facts)) = (&mut merged.facts, &stored.facts) {
+                for (name, value) in stored_facts.fields.clone() {
+                    facts.fields.entry(name).or_insert(value);
+                }
+            }
+        }
         choose_etag(&stated.etag, &stored.etag).clone_into(&mut merged.etag);
         merged.clauses = choose_clauses(merged.clauses, paths);
         if let Some(buyer) = &mut merged.buyer {
