@@ -66,11 +66,14 @@ impl SplitSuite {
             let mut settings = role_environment(&folder, role, &host);
             settings.extend(peers.iter().cloned());
             let name = role.name().to_uppercase();
-            if let Some(url) = database().await {
-                let database = format!("TONGGUAN_{name}__DATABASE");
-                settings.push((format!("{database}__URL"), url));
-                settings.push((format!("{database}__AUTO_MIGRATE"), "true".to_owned()));
-            }
+            let url = database()
+                .await
+                .unwrap_or_else(|| format!("sqlite://data-{role}/{role}.db"));
+            settings.push((format!("TONGGUAN_{name}__DATABASE__URL"), url));
+            settings.push((
+                format!("TONGGUAN_{name}__DATABASE__AUTO_MIGRATE"),
+                "true".to_owned(),
+            ));
 
             let command = network.command(role, &folder);
             let process = Process::start_command(command, &folder, &[role.name()], &settings)
@@ -109,7 +112,7 @@ impl SplitSuite {
         (self.collector, log)
     }
 
-    /// Sends a plain HTTP request as an exporter; returns the status and the body.
+    /// Sends a plain HTTP request as the sample cars' exporter; returns the status and the body.
     pub(crate) async fn send_http(
         &self,
         mut channel: Channel,
@@ -117,8 +120,9 @@ impl SplitSuite {
         path: &str,
         body: String,
     ) -> (u16, String) {
-        let grant =
-            Grant::new("demo".parse().unwrap(), "exporter").role(tongguan_access::Role::Exporter);
+        let grant = Grant::new("demo".parse().unwrap(), "exporter")
+            .role(tongguan_access::Role::Exporter)
+            .organisation("91654004MA8TGD002K");
         let request = http::Request::builder()
             .method(method)
             .uri(path)

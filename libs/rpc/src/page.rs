@@ -57,12 +57,14 @@ impl PageToken {
 
     /// The position at which a reader resumes a stream.
     pub fn decode_position(&self, cursor: &StreamCursor) -> Result<StreamPosition, PageTokenError> {
-        let key = self.decode(&cursor.token)?.unwrap_or_default();
+        let Some(key) = self.decode(&cursor.token)? else {
+            return Ok(StreamPosition::default());
+        };
         // A token that a reader has stored with 0.7.0 has only the number.
         let (number, event_id) = key.split_once(' ').unwrap_or((&key, &cursor.event_id));
 
         Ok(StreamPosition {
-            number: number.parse().unwrap_or(0),
+            number: number.parse().map_err(|_| PageTokenError)?,
             event_id: event_id.parse().ok(),
         })
     }

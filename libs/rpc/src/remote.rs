@@ -78,7 +78,7 @@ struct ResolvedReplicas {
 }
 
 impl LoadBalancingClient {
-    /// Creates the client of the service at `uri`, without connecting. `tls` applies only to `https`, and `resolve` replaces
+    /// Creates the client of the service at `uri`, without connecting. `tls` applies to `https`, and to `grpc` beyond loopback, and `resolve` replaces
     /// the DNS look-up. `None` if the address or the TLS settings cannot be used.
     pub(crate) fn new(
         uri: &str,
@@ -86,8 +86,15 @@ impl LoadBalancingClient {
         resolve: Option<AddressResolver>,
     ) -> Option<Self> {
         let uri: Uri = uri.parse().ok()?;
+        let host = uri.host()?.trim_matches(['[', ']']).to_owned();
         let is_plaintext = match uri.scheme_str()? {
-            "http" | "grpc" => true,
+            "http" => true,
+            "grpc" => {
+                host == "localhost"
+                    || host
+                        .parse()
+                        .is_ok_and(|address: std::net::IpAddr| address.is_loopback())
+            }
             "https" => false,
             // tonic would connect without encryption, even to `grpcs`.
             _ => return None,
@@ -95,7 +102,6 @@ impl LoadBalancingClient {
         let port = uri
             .port_u16()
             .unwrap_or(if is_plaintext { 80 } else { 443 });
-        let host = uri.host()?.trim_matches(['[', ']']).to_owned();
 
         let default_tls: TlsSettingsLoader = Box::new(|| Ok(PeerTls::default()));
         let tls = (!is_plaintext).then(|| tls.unwrap_or(default_tls));

@@ -46,9 +46,10 @@ fn ensure_none_lacks_its_url(settings: &dyn Installation, roles: &[Role]) -> Res
             .is_some()
     });
     let listen = &settings.shared().server.listen;
-    let is_on_network = listen
-        .parse()
-        .is_ok_and(|address: SocketAddr| !address.ip().is_loopback());
+    let is_on_network = match listen.parse::<SocketAddr>() {
+        Ok(address) => !address.ip().is_loopback(),
+        Err(_) => !listen.starts_with("localhost:"),
+    };
     let is_replica = roles.len() < Role::ALL.len() && is_on_network;
 
     let lacking: Vec<(Role, PathBuf)> = settings

@@ -38,6 +38,11 @@ pub(crate) async fn refuse_older_programs(database: &Database) -> storage::Resul
     Mark::MinimumProgram.raise_to(database, own_number()).await
 }
 
+/// True if an older program can still use the database, so that the next migration ends that.
+pub async fn is_open_to_older_programs(database: &Database) -> storage::Result<bool> {
+    Ok(Mark::MinimumProgram.read(database).await? < own_number())
+}
+
 /// Fails if the database is marked for a later version.
 pub async fn ensure_program_is_new_enough(
     role: Role,

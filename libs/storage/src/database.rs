@@ -265,7 +265,7 @@ pub async fn connect(config: &Config) -> Result<Database> {
         .busy_timeout(Duration::from_secs(5));
 
     if !is_in_memory && let Some(folder) = options.get_filename().parent() {
-        std::fs::create_dir_all(folder)
+        crate::private::create_folder(folder)
             .map_err(|error| Error::Unavailable(sqlx::Error::Io(error)))?;
     }
 
@@ -281,8 +281,10 @@ pub async fn connect(config: &Config) -> Result<Database> {
         .max_lifetime(None)
         .acquire_timeout(Duration::from_secs(5))
         .test_before_acquire(false)
-        .connect_with(options)
+        .connect_with(options.clone())
         .await?;
+    #[cfg(unix)]
+    crate::private::close_database_to_others(options.get_filename());
     Ok(On::Sqlite(pool))
 }
 

@@ -45,6 +45,7 @@ pub mod packed;
 mod pooler;
 mod postgres_url;
 mod primary;
+pub mod private;
 pub mod probe;
 pub mod process_mark;
 mod query_builder;

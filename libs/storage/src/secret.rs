@@ -22,7 +22,7 @@ where
     }
 
     if let Some(folder) = path.parent() {
-        fs::create_dir_all(folder)?;
+        crate::private::create_folder(folder)?;
     }
     let secret = make().map_err(io::Error::other)?;
 

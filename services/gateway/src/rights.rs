@@ -27,7 +27,7 @@ pub(crate) fn would_reach_beyond_company(caller: &Caller, roles: &[Role]) -> boo
         .any(|party_of| party_of(caller).is_some() && party_of(&colleague).is_none())
 }
 
-/// The owner under which the caller's webhooks and logged requests are stored, and by which it finds them and its events.
+/// The owner under which the caller's jobs, webhooks and logged requests are stored, and by which it finds them and its events.
 /// Empty for a caller who acts for the whole tenant.
 pub(crate) fn owner_key(caller: &Caller) -> String {
     match party_in_gateway(caller) {
@@ -38,13 +38,12 @@ pub(crate) fn owner_key(caller: &Caller) -> String {
     }
 }
 
-/// The owner of the caller's jobs and catalogue of models; `None` if it reaches those of the whole
-/// tenant. A caller that lacks a company shares those of no company, whose owner is empty.
-pub(crate) fn owner_of_checks(caller: &Caller) -> Option<String> {
-    match owner_key(caller).as_str() {
-        "" => None,
-        NO_COMPANY => Some(String::new()),
-        key => Some(key.to_owned()),
+/// The owner of the caller's catalogue of models; empty for the one that the tenant shares.
+pub(crate) fn owner_of_catalogue(caller: &Caller) -> String {
+    if caller.lacks_company() {
+        String::new()
+    } else {
+        owner_key(caller)
     }
 }
 

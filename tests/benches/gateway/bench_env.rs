@@ -105,7 +105,7 @@ impl BenchEnv {
             tenant: String::new(),
         };
         env.vehicle = registry
-            .get_vehicle(with_bearer(&env.token(Role::Exporter), request))
+            .get_vehicle(with_bearer(&env.token(Role::Integrator), request))
             .await
             .unwrap()
             .into_inner();
@@ -134,7 +134,7 @@ impl BenchEnv {
 
     /// Reads the car, as a generated client does.
     pub(crate) fn get_vehicle_call(&self) -> Call {
-        let token = self.token(Role::Exporter);
+        let token = self.token(Role::Integrator);
         let vin = self.vin();
         Arc::new(move |channel| {
             let vin = vin.clone();
@@ -255,7 +255,7 @@ impl BenchEnv {
 
     /// Reads the car's case.
     pub(crate) fn get_case_call(&self) -> Call {
-        let token = self.token(Role::Exporter);
+        let token = self.token(Role::Integrator);
         let case_id = self.case_id.clone();
         Arc::new(move |channel| {
             let case_id = case_id.clone();

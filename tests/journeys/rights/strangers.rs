@@ -207,6 +207,16 @@ async fn exporter_reads_an_owner_only_if_the_author_or_an_officer_gave_it_the_ca
         }
     }
 
+    // To correct the day of a transfer, the exporter undoes it and records it again.
+    for index in [4, 6] {
+        let path = format!("/v1/vehicles/{}:recordTransferPendingExport", vin_of(index));
+        let mut request = json!({ "transfer": platform.car["transfer"], "undoBecause": "the day was wrong", "document": "A-0" });
+        request["transfer"]["exporter"] = json!(RIVAL_CODE);
+        platform.post(RIVAL, &path, request.clone()).await;
+        request["undoBecause"] = json!("");
+        platform.post(RIVAL, &path, request).await;
+    }
+
     for (index, (author, _, is_readable)) in cases.into_iter().enumerate() {
         let expected = json!(is_readable.then_some(author.name));
         assert_eq!(read_phone(RIVAL, &vin_of(index)).await, expected, "{index}");

@@ -48,7 +48,15 @@ async fn without_a_mask_only_the_stated_fields_change(settings: Settings) {
     assert_eq!(updated, contract);
 
     let buyer = json!({ "name": "Steppe Cars", "kind": "company", "purpose": "commercial" });
-    let resold = update_contract(&office, "", json!({ "buyer": buyer })).await;
+    let unclear = update_contract(&office, "", json!({ "buyer": buyer })).await;
+    assert_eq!(refusal_of(&unclear), "INVALID_FIELDS");
+    let path = format!("/v1/contracts/{}:update", office.contract_id);
+    let request = json!({ "contract": { "buyer": buyer, "facts": { "trip.freight": null } }, "sameBuyer": false });
+    let resold = office.post(&path, request).await;
+    assert_eq!(
+        resold["facts"],
+        json!({ "trip.exchange_rates": "USD/KZT=500" })
+    );
     assert!(resold["buyer"]["address"].is_null(), "{resold}");
     assert_eq!(resold["incoterm"], "FCA");
     let replaced = update_contract(&office, "*", Office::contract_terms()).await;

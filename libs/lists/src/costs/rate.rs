@@ -18,6 +18,12 @@ static COUNT: LazyLock<Regex> = LazyLock::new(|| {
         r"[1一]装(?<loaded>[0-9二三四五六七八九十]+(?:[-~–/或至到][0-9二三四五六七八九十]+)?)|(?<number>[0-9]+(?:[-~–/.][0-9]+)?|[一二三四五六七八九十]+|\b(?:two|three|four|five|six))[ -]?(?:[台辆车]|(?:cars?|units?|vehicles?|sedans|suvs|авто|а/м|автомобил[а-я]+|машин[а-я]*|шт)\b)",
     )
 });
+/// Words that spread a sum over several cars without naming a unit, as "shared by 3" and "x3" do.
+static SHARED: LazyLock<Regex> = LazyLock::new(|| {
+    compile(
+        r"\b(?:shared|split|divided)\b|\b(?:whole|full|entire) (?:truck|container|load|lot|wagon)|\bfor (?:all )?[2-9]\s*(?:$|[,;)])|\b[2-9] ?pcs\b|(?:^|[ (])[x×] ?[2-9]\b|分摊|平摊|均摊|包车|на всех|за вс[её]\b",
+    )
+});
 static PER_CAR: LazyLock<Regex> = LazyLock::new(|| {
     compile(
         r"(?:/ ?|\bper |\bза |[每单])(?:[台辆车]|(?:car|unit|vehicle|vin|авто|автомобиль|машину|шт|ед|единицу|а/м)\b)|\beach\b",
@@ -110,6 +116,7 @@ pub(super) fn find_load(text: &str) -> Option<Sharing> {
         .collect();
     if counts.is_empty() {
         return (PER_CONTAINER.is_match(&text)
+            || SHARED.is_match(&text)
             || contains_any(&text, "per truck|per wagon|per trip|每趟|за вагон|за рейс"))
         .then_some(Sharing::Open);
     }

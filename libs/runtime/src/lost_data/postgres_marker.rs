@@ -55,7 +55,7 @@ impl Marker {
             "{EXPLANATION}\n{address}\n{identity}\n{}\n{}\n",
             mark.name, mark.number
         );
-        fs::create_dir_all(path.parent().unwrap_or(path))?;
+        storage::private::create_folder(path.parent().unwrap_or(path))?;
         durable::replace(path, text.as_bytes())
     }
 }

@@ -24,6 +24,7 @@ on_every_database! { tongguan_clearance::migrations();
     only_a_compliance_status_that_bans_export_suspends_a_certificate,
     officers_record_compliance_status_and_the_exporter_can_read_it,
     tenant_officer_records_compliance_status_only_for_the_own_tenant,
+    omitted_value_stays_on_the_record_unless_the_mask_names_it,
 }
 
 const AUTHORITY: &str = "commerce";
@@ -258,4 +259,24 @@ async fn tenant_officer_records_compliance_status_only_for_the_own_tenant(db: Da
         env.get_compliance_status("acme", EXPORTER).await.unwrap(),
         authoritys
     );
+}
+
+async fn omitted_value_stays_on_the_record_unless_the_mask_names_it(db: Database) {
+    let env = TestEnv::with_database(db).await;
+    let record = async |unrectified_violations, cleared: &[&str]| {
+        let paths = cleared.iter().map(ToString::to_string).collect();
+        let request = pb::RecordExporterStandingRequest {
+            unrectified_violations,
+            update_mask: Some(tongguan_api::FieldMask { paths }),
+            ..compliance_request(CreditState::Clean)
+        };
+        let request = env.request_in_tenant(AUTHORITY, OFFICER, request);
+        let recorded = env.client.clone().record_exporter_standing(request).await;
+        recorded.unwrap().into_inner().unrectified_violations
+    };
+
+    assert_eq!(record(Some(true), &[]).await, Some(true));
+    assert_eq!(record(None, &[]).await, Some(true));
+    assert_eq!(record(None, &["appraisers"]).await, Some(true));
+    assert_eq!(record(None, &["unrectified_violations"]).await, None);
 }

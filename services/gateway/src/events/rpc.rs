@@ -74,6 +74,17 @@ impl Events for EventHandlers {
         let mut query = wire::parse_watch_request(request.into_inner())?;
         self.log.ensure_log_exists(&caller.tenant).await?;
 
+        // A stream of plain JSON cannot carry an error, so a bad cursor is refused before it begins.
+        self.log
+            .list_events(
+                &caller,
+                query.after,
+                &query.after_sha256,
+                &query.kind_prefix,
+                1,
+            )
+            .await?;
+
         let log = self.log.clone();
         let events = self
             .tasks

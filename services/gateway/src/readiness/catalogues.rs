@@ -20,7 +20,7 @@ use crate::readiness::domain::{
 };
 use crate::readiness::store::{CatalogueStore, PackedModels};
 use crate::readiness::wire::catalogues::{CatalogueUpload, read_model_rows, refuse_catalogue};
-use crate::rights::owner_of_checks;
+use crate::rights::owner_of_catalogue;
 
 /// After this time, single checks on every replica use a new catalogue.
 const DIGEST_LIFETIME: Duration = Duration::from_secs(5);
@@ -79,7 +79,7 @@ impl CatalogueService {
         upload: CatalogueUpload,
     ) -> Result<CatalogueSummary, Error> {
         let CatalogueUpload { list, replaces } = upload;
-        let (tenant, party) = (&caller.tenant, owner_of_checks(caller).unwrap_or_default());
+        let (tenant, party) = (&caller.tenant, owner_of_catalogue(caller));
         let request =
             list.key
                 .to_idempotent_request(caller, "UploadModelCatalogue", self.clock.now());
@@ -144,7 +144,7 @@ impl CatalogueService {
     pub(crate) async fn describe_catalogue(&self, caller: &Caller) -> Result<OwnCatalogue, Error> {
         let summary = self
             .store
-            .find_summary(&caller.tenant, &owner_of_checks(caller).unwrap_or_default())
+            .find_summary(&caller.tenant, &owner_of_catalogue(caller))
             .await?;
         let uses_catalogue_of_tenant = summary.is_none()
             && self
@@ -167,11 +167,7 @@ impl CatalogueService {
     ) -> Result<OwnCatalogue, Error> {
         let request = key.to_idempotent_request(caller, "DeleteModelCatalogue", self.clock.now());
         self.store
-            .delete_catalogue(
-                &request,
-                &caller.tenant,
-                &owner_of_checks(caller).unwrap_or_default(),
-            )
+            .delete_catalogue(&request, &caller.tenant, &owner_of_catalogue(caller))
             .await?;
 
         self.digests.invalidate(&caller.tenant).await;
@@ -180,7 +176,7 @@ impl CatalogueService {
 
     /// The catalogue for somebody who waits for an answer. One that takes longer than `limit` goes on loading for later checks.
     pub(crate) async fn find_for_check(&self, caller: &Caller, limit: Duration) -> CatalogueInUse {
-        let party = owner_of_checks(caller).unwrap_or_default();
+        let party = owner_of_catalogue(caller);
         if let Some(digests) = self.digests.get(&caller.tenant).await {
             let Some(digest) = digests.select_for(&party) else {
                 return CatalogueInUse::None;

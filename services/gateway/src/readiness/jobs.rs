@@ -29,7 +29,7 @@ use crate::readiness::domain::{AnswerOptions, CheckedRow, Job};
 use crate::readiness::service::{CheckedCar, ReadinessService};
 use crate::readiness::store::{ClaimedJob, JobStore, NewJob, RowToRetry};
 use crate::readiness::wire::jobs as wire;
-use crate::rights::owner_of_checks;
+use crate::rights::owner_key;
 use crate::store::release_lease;
 
 /// Cars per round. A round must be far shorter than the lease.
@@ -79,7 +79,7 @@ impl JobService {
 
         let row_count = submission.rows.len() as u64;
         let own_markets = wire::storage_format::decode_own_markets(&submission.rows);
-        let party = owner_of_checks(caller).unwrap_or_default();
+        let party = owner_key(caller);
         let job = Job {
             basis: self
                 .fetch_basis(tenant, &party, &submission.markets, own_markets)

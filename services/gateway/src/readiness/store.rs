@@ -34,7 +34,7 @@ use crate::events::store::EventStore;
 use crate::readiness::domain::{
     CheckedRow, Job, JobBasis, JobState, JobUploadPart, ParsedListDetails,
 };
-use crate::rights::owner_of_checks;
+use crate::rights::owner_key;
 use crate::store::parse_tenant;
 use crate::unix_micros::to_unix_micros;
 
@@ -422,7 +422,7 @@ impl JobStore {
         const SQL: &str = select_jobs!(
             "where tenant_id = $1
                and id = $2
-               and (cast($3 as text) is null
+               and ($3 = ''
                     or exporter = $3
                     or exporter is null
                     or ($4 and exporter = '' and not names_party))"
@@ -431,8 +431,8 @@ impl JobStore {
         let row: Option<JobRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(caller.tenant.as_str())
             .bind(id)
-            .bind(owner_of_checks(caller))
-            .bind(caller.own_exporter_code().is_none() && !caller.is_inspection_body())
+            .bind(owner_key(caller))
+            .bind(caller.limit_on_vehicles().is_none() && !caller.is_inspection_body())
             .fetch_optional(pool)
             .await)?;
         Ok(row.map(Job::try_from).transpose()?)
@@ -448,7 +448,7 @@ impl JobStore {
         const SQL: &str = select_jobs!(
             "where tenant_id = $1
                and id < $2
-               and (cast($3 as text) is null or exporter = $3)
+               and ($3 = '' or exporter = $3)
              order by id desc
              limit $4"
         );
@@ -456,7 +456,7 @@ impl JobStore {
         let rows: Vec<JobRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(caller.tenant.as_str())
             .bind(before.unwrap_or(Uuid::max()))
-            .bind(owner_of_checks(caller))
+            .bind(owner_key(caller))
             .bind(i64::from(limit))
             .fetch_all(pool)
             .await)?;

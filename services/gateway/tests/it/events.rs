@@ -449,7 +449,7 @@ async fn cursor_beyond_the_newest_event_is_out_of_range(database: Database) {
     let watched = events_client(&env)
         .watch_events(with_token(&token, ahead))
         .await;
-    let status = watched.unwrap().into_inner().message().await.unwrap_err();
+    let status = watched.unwrap_err();
 
     assert_eq!(status.code(), Code::OutOfRange, "{status:?}");
     let info = status.get_details_error_info().unwrap();

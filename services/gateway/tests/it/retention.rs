@@ -100,8 +100,7 @@ async fn hash_chain_continues_from_the_last_pruned_event(database: Database) {
         ..Default::default()
     };
     let watched = events_api.watch_events(with_token(&reader_token(&env), request));
-    let first = watched.await.unwrap().into_inner().message().await;
-    assert_cursor_pruned(&first.unwrap_err(), "3");
+    assert_cursor_pruned(&watched.await.unwrap_err(), "3");
 
     let (code, error) = env.json("GET", "/v1/events?after=2", "").await;
     assert_eq!(code, 400);

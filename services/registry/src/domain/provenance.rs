@@ -41,6 +41,9 @@ pub(crate) struct Provenance {
     /// The version with the transfer, if neither the vehicle's registrant nor the tenant's staff recorded it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) claimed_in_version: Option<i64>,
+    /// The exporter that was given the vehicle and has undone that transfer itself, as to correct its day.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) earlier_recipient: Option<String>,
 }
 
 /// A change of a value after the registration.

@@ -15,6 +15,7 @@ use tongguan_runtime::lost_data::clock::find_clock_jump;
 use tongguan_runtime::lost_data::is_unreleased_copy;
 use tongguan_runtime::lost_data::keys::find_lost_keys;
 use tongguan_runtime::lost_data::{Advice, ensure_databases_are_whole, list_losses};
+use tongguan_runtime::program_version::is_open_to_older_programs;
 use tongguan_storage::examine::count_pending_migrations;
 use tongguan_storage::losses::ALL_SERVICES;
 use tongguan_storage::{self as storage, Database, losses};
@@ -162,8 +163,11 @@ impl BackupSchedule {
         };
         let pending =
             count_pending_migrations(&database, &self.settings.service(role).migrations()).await;
+        // A release without migrations also closes SQLite to the older program.
+        let is_upgrade = self.settings.sqlite_file(role).is_some()
+            && is_open_to_older_programs(&database).await.unwrap_or(false);
         storage::close(&database).await;
-        pending.is_ok_and(|count| count > 0)
+        is_upgrade || pending.is_ok_and(|count| count > 0)
     }
 
     /// The markers are lost with their folder, but the backups still show that there were data. The start goes on, because

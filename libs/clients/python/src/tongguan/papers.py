@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import warnings
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -31,6 +32,9 @@ def save_paper(
 
     The ending of `path` chooses the format: .pdf, .xlsx, or .zip for all papers, which needs no `kind`. If values are
     missing, `TongguanError.violations` names all of them, and no file is written.
+
+    It issues nothing. An invoice, a packing list or a sales contract comes as `IssuePaper` last issued it, or else as a
+    marked draft. If the file lacks later changes, or is not for exactly these cars, a `UserWarning` says so.
     """
     request = pb.PrintPaperRequest(
         batch_id=batch_id,
@@ -42,6 +46,8 @@ def save_paper(
     )
     file = client.papers.PrintPaper(request)
     Path(path).write_bytes(file.content)
+    for warning in file.warnings:
+        warnings.warn(warning.en, stacklevel=2)
     return file.print_number
 
 

@@ -17,6 +17,30 @@ pub struct ComplianceStatus {
     pub appraisers: Option<u32>,
 }
 
+impl ComplianceStatus {
+    /// The names of the values that a record can lack.
+    pub const OPTIONAL_VALUES: [&str; 3] =
+        ["filing_valid_until", "unrectified_violations", "appraisers"];
+
+    /// Takes each value that this status lacks from the earlier one, unless it is among `cleared`.
+    pub fn keep_earlier_values(&mut self, earlier: &Self, cleared: &[String]) {
+        let [keeps_filing, keeps_violations, keeps_appraisers] = Self::OPTIONAL_VALUES
+            .map(|name| !cleared.iter().any(|path| path == name || path == "*"));
+
+        if keeps_filing {
+            self.filing_valid_until = self.filing_valid_until.or(earlier.filing_valid_until);
+        }
+        if keeps_violations {
+            self.unrectified_violations = self
+                .unrectified_violations
+                .or(earlier.unrectified_violations);
+        }
+        if keeps_appraisers {
+            self.appraisers = self.appraisers.or(earlier.appraisers);
+        }
+    }
+}
+
 /// A recorded compliance status with its exporter, officer, time and reason.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordedComplianceStatus {

@@ -19,6 +19,7 @@ impl Cases {
             request_id,
             exporter,
             status: compliance,
+            cleared,
             reason,
         } = request;
         self.callers.ensure_officer_acts_for(caller, &exporter)?;
@@ -45,7 +46,7 @@ impl Cases {
 
         let recorded = self
             .store
-            .record_compliance_status(&idempotency, id, tenant.as_ref(), &recorded)
+            .record_compliance_status(&idempotency, id, tenant.as_ref(), &recorded, &cleared)
             .await?;
         self.wake_worker.notify_one();
         Ok(recorded)

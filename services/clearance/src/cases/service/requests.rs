@@ -31,6 +31,8 @@ pub(crate) struct RecordComplianceRequest {
     pub(crate) request_id: String,
     pub(crate) exporter: String,
     pub(crate) status: ComplianceStatus,
+    /// The values that do not stay as recorded if `status` lacks them.
+    pub(crate) cleared: Vec<String>,
     pub(crate) reason: String,
 }
 

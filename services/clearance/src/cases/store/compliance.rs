@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sqlx::types::Json;
-use tongguan_storage::{self as storage, IdempotentRequest, Result, build_query, chunks, execute};
+use tongguan_storage::{
+    self as storage, IdempotentRequest, Result, build_query, chunks, execute, on,
+};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -23,13 +25,21 @@ impl CaseStore {
         idempotency: &IdempotentRequest,
         id: Uuid,
         tenant: Option<&Tenant>,
-        recorded: &RecordedComplianceStatus,
+        stated: &RecordedComplianceStatus,
+        cleared: &[String],
     ) -> Result<RecordedComplianceStatus> {
+        const LATEST: &str = "
+            select body
+            from exporter_standings
+            where realm = $1 and exporter = $2
+            order by id desc
+            limit 1";
         const SAVE: &str = "
             insert into exporter_standings (realm, exporter, id, body)
             values ($1, $2, $3, $4)";
 
-        let affected = [AffectedCases::Exporter(recorded.exporter.clone())];
+        let affected = [AffectedCases::Exporter(stated.exporter.clone())];
+        let realm = tenant.map_or(NATIONAL_SCOPE, Tenant::as_str);
         let mut tenants = self.followed_tenants().await?;
         // The cases to re-evaluate are those of the one tenant, or without one those of all tenants except sandboxes.
         tenants.retain(|other| tenant.map_or(!other.is_sandbox(), |tenant| tenant == other));
@@ -39,18 +49,31 @@ impl CaseStore {
                 return Ok(answer);
             }
 
+            let earlier: Option<Json<RecordedComplianceStatus>> =
+                on!(&mut *tx, |connection| sqlx::query_scalar(LATEST)
+                    .bind(realm)
+                    .bind(&stated.exporter)
+                    .fetch_optional(&mut **connection)
+                    .await)?;
+            let mut recorded = stated.clone();
+            if let Some(Json(earlier)) = earlier {
+                recorded
+                    .status
+                    .keep_earlier_values(&earlier.status, cleared);
+            }
+
             execute!(&mut *tx, |connection| sqlx::query(SAVE)
-                .bind(tenant.map_or(NATIONAL_SCOPE, Tenant::as_str))
+                .bind(realm)
                 .bind(&recorded.exporter)
                 .bind(id)
-                .bind(Json(recorded))
+                .bind(Json(&recorded))
                 .execute(&mut **connection))?;
             for tenant in &tenants {
                 follow::mark_for_reevaluation(tx, tenant, &affected).await?;
             }
 
-            idempotency.store_response(tx, recorded).await?;
-            Ok(recorded.clone())
+            idempotency.store_response(tx, &recorded).await?;
+            Ok(recorded)
         })
     }
 

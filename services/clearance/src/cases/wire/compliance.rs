@@ -27,6 +27,12 @@ pub(crate) fn decode_compliance_request(
         FieldFault::too_large(MAX_APPRAISERS, format!("is more than {MAX_APPRAISERS}"))
     });
     let reason = decode_reason(&mut violations, &message.reason, 10);
+    let cleared = message.update_mask.map_or_default(|mask| mask.paths);
+    let is_known =
+        |path: &String| path == "*" || ComplianceStatus::OPTIONAL_VALUES.contains(&path.as_str());
+    violations.check(cleared.iter().all(is_known), "update_mask", || {
+        FieldFault::not_one_of(&ComplianceStatus::OPTIONAL_VALUES)
+    });
 
     let compliance = credit.map(|credit| ComplianceStatus {
         credit: credit
@@ -41,6 +47,7 @@ pub(crate) fn decode_compliance_request(
         request_id,
         exporter,
         status: violations.finish_with(compliance)?,
+        cleared,
         reason,
     })
 }

@@ -73,14 +73,7 @@ pub(super) async fn update_contract(
         let stored = pb::Contract::from(trade.get_contract(caller, id).await?);
         let mut merged = update_mask::apply_paths(&stored, &stated, paths)?;
         if !has_mask {
-            if contracts::names_other_buyer(request, &stored) {
-                merged.buyer.clone_from(&stated.buyer);
-            }
-            if let (Some(facts), Some(stored_facts)) = (&mut merged.facts, &stored.facts) {
-                for (name, value) in stored_facts.fields.clone() {
-                    facts.fields.entry(name).or_insert(value);
-                }
-            }
+            contracts::complete_unmasked_update(&mut merged, &stored, request)?;
         }
         choose_etag(&stated.etag, &stored.etag).clone_into(&mut merged.etag);
         merged.clauses = choose_clauses(merged.clauses, paths);

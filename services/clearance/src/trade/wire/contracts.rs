@@ -132,20 +132,50 @@ pub(crate) fn decode_create_contract(
     Ok((request_id, violations.finish_with(contract)?))
 }
 
-/// True if the request states a new buyer, who must not get the address of the stored one.
-pub(crate) fn names_other_buyer(
-    request: &pb::UpdateContractRequest,
+/// Completes an update without a mask, whose stated fields are `merged` with the stored ones. Facts
+/// change one by one, and a null removes one. Another buyer takes nothing over from the stored one.
+pub(crate) fn complete_unmasked_update(
+    merged: &mut pb::Contract,
     stored: &pb::Contract,
-) -> bool {
-    let name_in = |contract: &pb::Contract| Some(contract.buyer.as_ref()?.name.clone());
-    let stated_name = request.contract.as_ref().and_then(name_in);
+    request: &pb::UpdateContractRequest,
+) -> Result<(), Invalid> {
+    if let Some(facts) = &mut merged.facts {
+        for (name, value) in stored.facts.iter().flat_map(|facts| facts.fields.clone()) {
+            facts.fields.entry(name).or_insert(value);
+        }
+        facts.fields.retain(|_, value| {
+            !matches!(value.kind, Some(pbjson_types::value::Kind::NullValue(_)))
+        });
+    }
 
-    stated_name
-        .filter(|name| !name.is_empty())
-        .is_some_and(|name| {
-            let is_same = || is_same_spelling(&name, &name_in(stored).unwrap_or_default());
-            !request.same_buyer.unwrap_or_else(is_same)
-        })
+    let stated_buyer = request
+        .contract
+        .as_ref()
+        .and_then(|contract| contract.buyer.as_ref());
+    let (Some(stated), Some(stored)) = (stated_buyer, &stored.buyer) else {
+        return Ok(());
+    };
+    let has_other_name = !stated.name.is_empty() && !is_same_spelling(&stated.name, &stored.name);
+    let is_whole = [
+        (&stated.address, &stored.address),
+        (&stated.country, &stored.country),
+        (&stated.kind, &stored.kind),
+        (&stated.purpose, &stored.purpose),
+    ]
+    .iter()
+    .all(|(stated, stored)| !stated.is_empty() || stored.is_empty());
+
+    // A corrected name must keep the address, and a new buyer must not get it.
+    let mut violations = Violations::default();
+    violations.check(request.same_buyer.is_some() || !has_other_name || is_whole, "same_buyer", || {
+        FieldFault::required("is required with another name and only some fields of the buyer: true keeps the others, false clears them")
+    });
+    violations.finish()?;
+
+    if request.same_buyer == Some(false) && !stated.name.is_empty() {
+        merged.buyer = Some(stated.clone());
+    }
+    Ok(())
 }
 
 pub(crate) fn decode_update_contract(

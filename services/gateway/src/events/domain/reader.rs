@@ -68,7 +68,9 @@ impl EventReader {
                     is_own || (event.agent.is_none() && !event.kind.starts_with("case."))
                 }
                 Self::NoCompany => {
-                    event.exporter.is_empty() && event.agent.as_deref().is_none_or(str::is_empty)
+                    is_own
+                        || event.exporter.is_empty()
+                            && event.agent.as_deref().is_none_or(str::is_empty)
                 }
                 Self::Guest(_) => is_own,
             }

@@ -13,7 +13,7 @@ use crate::readiness::domain::{Job, JobUploadPart, UploadedListInfo};
 use crate::readiness::store::NewJob;
 use crate::readiness::wire::lists::reading::ParsedList;
 use crate::readiness::wire::lists::{ListUpload, reading};
-use crate::rights::owner_of_checks;
+use crate::rights::owner_key;
 
 impl JobService {
     /// Reads a list and starts its job. A repeated request finishes a job that a crash left without its last cars.
@@ -72,7 +72,7 @@ impl JobService {
         let id = self.clock_and_ids.ids.next();
         let more_parts_follow = first_part.len() < total;
         let own_markets = list.destinations.into_iter().collect();
-        let party = owner_of_checks(caller).unwrap_or_default();
+        let party = owner_key(caller);
         let job = Job {
             basis: self
                 .fetch_basis(tenant, &party, &markets, own_markets)

@@ -33,12 +33,28 @@ impl Vehicle {
             return Err(ChangeRefusal::OfficersOnly { of: restriction });
         }
 
-        if after.transfer.is_some() && self.parties().transferee() != after.parties().transferee() {
-            let is_claim = !self.may_pass_owner_on(permissions);
-            after.provenance.claimed_in_version = is_claim.then_some(after.version);
-        }
+        after.note_who_transferred(self, permissions);
         after.record_provenance(self, change, editor)?;
         Ok((after, event_kind))
+    }
+
+    /// Notes whether a new transfer is a claim, which opens no owner whom others entered.
+    fn note_who_transferred(&mut self, before: &Self, permissions: &Permissions) {
+        let earlier = before.parties().transferee();
+        let transferee = self.parties().transferee().map(str::to_owned);
+        if transferee.as_deref() == earlier {
+            return;
+        }
+
+        let recipient = self.provenance.earlier_recipient.take();
+        if transferee.is_some() {
+            let is_given = before.may_pass_owner_on(permissions) || recipient == transferee;
+            self.provenance.claimed_in_version = (!is_given).then_some(self.version);
+        } else if before.provenance.claimed_in_version.is_none()
+            && permissions.party.as_ref().map(|party| party.code.as_str()) == earlier
+        {
+            self.provenance.earlier_recipient = earlier.map(str::to_owned);
+        }
     }
 
     /// True for the changes that even a deregistered vehicle accepts: an authority's restriction, and a theft, which may
