@@ -70,10 +70,10 @@ module.exports = async (page) => {
   });
 
   await check("charges of a list follow the sale price of an uploaded cost sheet", async () => {
-    const sheet = (stage) => ({
+    const sheet = (stage, per = "") => ({
       name: "costs.csv",
       mimeType: "text/csv",
-      buffer: Buffer.from(`Item,Stage,Amount,Quote in\nmargin,China,7654 CNY,CNY\ncarrier (8 cars),${stage},4000 CNY`),
+      buffer: Buffer.from(`Item,Stage,Amount,Quote in,Per\nmargin,China,7654 CNY,CNY\ncarrier (8 cars),${stage},4000 CNY,,${per}`),
     });
     await page.goto(`${origin}/console/check`);
     await page.setInputFiles("#list", { name: "priced.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
@@ -85,11 +85,21 @@ module.exports = async (page) => {
     await page.setInputFiles("#costs", sheet("freight"));
     await page.click("#upload button");
     await page.locator(".priced-markets").first().waitFor({ timeout: 60_000 });
+    assert.match(await page.textContent("#cost-warnings"), /line 3: .*4000 CNY.*500 CNY.*column Per/);
+    assert.doesNotMatch(await page.textContent("main"), /FOB: /);
+    for (const [width, size] of Object.entries(widths)) {
+      await page.setViewportSize(size);
+      await sound(page, `doubtful-prices-${width}`, false);
+    }
+
+    await page.setInputFiles("#costs", sheet("freight", "8 cars"));
+    await page.click("#upload button");
+    await page.locator("#cost-warnings").waitFor({ state: "detached", timeout: 60_000 });
+    await page.locator(".priced-markets").first().waitFor({ timeout: 60_000 });
     const shown = await page.textContent("main");
     assert.match(shown, /FOB: 105,654 CNY/);
     assert.match(shown, /to the door: about [0-9.]+ million RUB/);
     assert.doesNotMatch(shown, /98,000|7,654/);
-    assert.match(await page.textContent("#cost-warnings"), /line 3: .*4000 CNY.*500 CNY.*column Per/);
 
     const [download] = await Promise.all([page.waitForEvent("download"), page.click("button[value=buyer]")]);
     assert.equal(download.suggestedFilename(), "tongguan-prices.xlsx");
