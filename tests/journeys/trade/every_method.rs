@@ -188,7 +188,7 @@ impl Office {
 async fn token_without_a_company_finds_no_record_of_any_company() {
     let folder = TempFolder::fresh();
     let office = Box::pin(Office::open_for_invoices(own_installation(&folder))).await;
-    let ids = Box::pin(office.prepare_records()).await;
+    let mut ids = Box::pin(office.prepare_records()).await;
     let mut company = petrol_car()["exporter"].take();
     company["code"] = json!(SECOND_EXPORTER.1);
     let contract = json!({ "contract": Office::contract_terms() });
@@ -214,6 +214,11 @@ async fn token_without_a_company_finds_no_record_of_any_company() {
         let response = office.post_as(party, path, body).await;
         assert!(response["message"].is_null(), "{path}: {response}");
     }
+    let request = json!({ "markets": ["KZ"], "listings": [{ "key": "1", "vin": ids["vin"] }] });
+    let staffs_job = office
+        .post_as((Role::Integrator, ""), "/v1/readinessJobs", request)
+        .await;
+    ids.insert("job", json!(text(&staffs_job["name"]).rsplit('/').next()));
     let case_path = format!("/v1/cases/{}", text(&ids["caseId"]));
     let case = office.get(&case_path).await;
 
@@ -224,6 +229,7 @@ async fn token_without_a_company_finds_no_record_of_any_company() {
         "contractId",
         "certificateId",
         "id",
+        "job",
     ]
     .map(|name| text(&ids[name]))
     .to_vec();

@@ -95,9 +95,9 @@ impl JobStore {
         const INSERT: &str = "insert into readiness_jobs (
                                   tenant_id, id, markets, state, open, row_count, done_count, refused_count,
                                   created_at, updated_at, exporter, names_party, packed, list_origin, list_details,
-                                  own_exporter, basis
+                                  own_exporter, basis, may_lack_company
                               )
-                              values ($1, $2, $3, $4, $5, $6, 0, 0, $7, $8, $9, true, $10, $11, $12, $13, $14)";
+                              values ($1, $2, $3, $4, $5, $6, 0, 0, $7, $8, $9, true, $10, $11, $12, $13, $14, false)";
 
         let job = new_job.job;
 
@@ -425,7 +425,8 @@ impl JobStore {
                and ($3 = ''
                     or exporter = $3
                     or exporter is null
-                    or ($4 and exporter = '' and not names_party))"
+                    or ($4 and exporter = '' and not names_party)
+                    or ($5 and exporter = '' and may_lack_company))"
         );
 
         let row: Option<JobRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
@@ -433,6 +434,7 @@ impl JobStore {
             .bind(id)
             .bind(owner_key(caller))
             .bind(caller.limit_on_vehicles().is_none() && !caller.is_inspection_body())
+            .bind(caller.lacks_company())
             .fetch_optional(pool)
             .await)?;
         Ok(row.map(Job::try_from).transpose()?)
@@ -448,7 +450,7 @@ impl JobStore {
         const SQL: &str = select_jobs!(
             "where tenant_id = $1
                and id < $2
-               and ($3 = '' or exporter = $3)
+               and ($3 = '' or exporter = $3 or ($5 and exporter = '' and may_lack_company))
              order by id desc
              limit $4"
         );
@@ -458,6 +460,7 @@ impl JobStore {
             .bind(before.unwrap_or(Uuid::max()))
             .bind(owner_key(caller))
             .bind(i64::from(limit))
+            .bind(caller.lacks_company())
             .fetch_all(pool)
             .await)?;
         let jobs: Result<_, _> = rows.into_iter().map(Job::try_from).collect();

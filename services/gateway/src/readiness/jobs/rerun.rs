@@ -12,6 +12,7 @@ use crate::Error;
 use crate::idempotency::IdempotencyKey;
 use crate::readiness::domain::{CurrentBasis, Job, JobBasis, JobChangeError};
 use crate::readiness::wire::jobs::storage_format::{decode_own_markets, listing_from_json};
+use crate::rights::owner_key;
 
 impl JobService {
     /// Starts a new job with the cars of a stored one. A repeated request returns the job of the first one.
@@ -45,7 +46,11 @@ impl JobService {
                 .limit_on_vehicles()
                 .map(str::to_owned)
                 .or(source.exporter),
-            party: source.party,
+            party: if caller.lacks_company() {
+                owner_key(caller)
+            } else {
+                source.party
+            },
             basis,
             ..Job::start(
                 self.clock_and_ids.ids.next(),

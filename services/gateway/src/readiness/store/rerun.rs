@@ -20,10 +20,10 @@ impl JobStore {
     ) -> Result<Job, Error> {
         const COPY_JOB: &str = "insert into readiness_jobs (
                 tenant_id, id, markets, state, open, row_count, done_count, refused_count, created_at, updated_at,
-                exporter, names_party, packed, list_origin, list_details, own_exporter, basis
+                exporter, names_party, packed, list_origin, list_details, own_exporter, basis, may_lack_company
             )
             select tenant_id, $3, markets, $4, false, row_count, 0, 0, $5, $5,
-                exporter, names_party, packed, list_origin, list_details, $6, $7
+                coalesce(nullif($8, ''), exporter), names_party, packed, list_origin, list_details, $6, $7, false
             from readiness_jobs
             where tenant_id = $1 and id = $2";
         const COPY_BLOCKS: &str =
@@ -54,6 +54,7 @@ impl JobStore {
                 .bind(Instant(job.created))
                 .bind(&job.exporter)
                 .bind(job.basis.as_ref().map(Json))
+                .bind(&job.party)
                 .execute(&mut **connection))?;
             let car_counts: Vec<i32> = on!(&mut *tx, |connection| sqlx::query_scalar(copy_cars)
                 .bind(tenant.as_str())

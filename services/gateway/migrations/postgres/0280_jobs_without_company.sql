@@ -1,0 +1,2 @@
+-- True for jobs of 0.7.0 and earlier. Those of a token without a company have the same empty owner as the tenant's own.
+alter table readiness_jobs add column may_lack_company boolean not null default true;
