@@ -32,7 +32,7 @@ fn import_text(folder: &Path, address: &str, name: &str, text: &str, arguments: 
     std::fs::write(folder.join(name), encoding_rs::GBK.encode(text).0).unwrap();
 
     Command::new(env!("CARGO_BIN_EXE_tongguan"))
-        .args(["import", name, "--tenant", "acme", "--json", "--to"])
+        .args(["import", name, "--tenant", "acme", "--json", "--server"])
         .arg(format!("http://{address}"))
         .args(arguments)
         .current_dir(folder)

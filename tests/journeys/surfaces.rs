@@ -110,7 +110,7 @@ impl SuiteWithList {
     }
 
     fn import(&self) -> (i32, String) {
-        let arguments = ["--to", &self.server.address, "--token", &self.token];
+        let arguments = ["--server", &self.server.address, "--token", &self.token];
         run_to_end(&mut self.command("import", &arguments))
     }
 
@@ -459,7 +459,7 @@ async fn imported_car_keeps_the_damage_of_its_list() {
     // The second car's damage comes with a later list.
     std::fs::write(surfaces.folder.join(surfaces.file), list("火烧车")).unwrap();
     let arguments = [
-        "--to",
+        "--server",
         &surfaces.server.address,
         "--token",
         &surfaces.token,

@@ -45,7 +45,7 @@ def test_events_reach_a_server_with_a_login(installation: Installation, options:
         assert installation.diagnose("NATS")[0] == "good"
 
         with installation.serving():
-            installation.run("import", "cars.csv", "--tenant", "acme", "--to", installation.url)
+            installation.run("import", "cars.csv", "--tenant", "acme", "--server", installation.url)
             wait_for("an event in the stream", server.stored_messages)
 
         assert installation.diagnose("NATS")[0] == "good"

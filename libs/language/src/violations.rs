@@ -1,7 +1,5 @@
 //! Says in the reader's language what is wrong with a field.
 
-mod released;
-
 use std::collections::HashMap;
 
 use tongguan_vocabulary::ViolationKind;
@@ -19,17 +17,12 @@ pub struct KnownViolation {
 }
 
 impl KnownViolation {
-    /// Takes the parts of a `FieldViolation`. Its description counts only if it has no code.
-    pub fn read(
-        code: &str,
-        arguments: &HashMap<String, String>,
-        description: &str,
-    ) -> Option<Self> {
-        let (kind, arguments) = match code {
-            "" => released::recognise(description)?,
-            _ => (ViolationKind::from_code(code)?, arguments.clone()),
-        };
-        Some(Self { kind, arguments })
+    /// Takes the code and the arguments of a `FieldViolation`. `None` for an unknown code.
+    pub fn read(code: &str, arguments: &HashMap<String, String>) -> Option<Self> {
+        Some(Self {
+            kind: ViolationKind::from_code(code)?,
+            arguments: arguments.clone(),
+        })
     }
 
     /// The value of an argument.
@@ -110,22 +103,22 @@ const fn has_text(kind: ViolationKind) -> bool {
 mod tests {
     use super::*;
 
-    fn in_chinese(code: &str, description: &str) -> Option<String> {
+    fn in_chinese(code: &str) -> Option<String> {
         let arguments = HashMap::from([("max".to_owned(), "40".to_owned())]);
-        KnownViolation::read(code, &arguments, description)?.translate(Language::Chinese)
+        KnownViolation::read(code, &arguments)?.translate(Language::Chinese)
     }
 
     #[test]
-    fn code_decides_whatever_the_description_says() {
+    fn only_a_known_code_is_translated() {
         assert_eq!(
-            in_chinese("TOO_LONG", "is required").unwrap(),
+            in_chinese("TOO_LONG").unwrap(),
             "内容过长，请缩短至 40 个字符以内。"
         );
-        assert_eq!(in_chinese("OF_A_NEWER_VERSION", "is required"), None);
+        assert_eq!(in_chinese("OF_A_NEWER_VERSION"), None);
     }
 
     #[test]
     fn violation_that_lost_an_argument_is_not_translated() {
-        assert_eq!(in_chinese("OUT_OF_RANGE", ""), None);
+        assert_eq!(in_chinese("OUT_OF_RANGE"), None);
     }
 }

@@ -1,7 +1,7 @@
 //! Every address of the console, each as a type.
 //!
 //! A handler takes its address as its first argument, and the router finds the path there. Links and redirects print the same
-//! type, so one that leads nowhere does not compile. Users bookmark these paths, so a released one never changes.
+//! type, so one that leads nowhere does not compile. A path that a certificate or a buyer's link prints never changes.
 
 mod cars;
 mod typed;
@@ -25,7 +25,6 @@ addresses! {
     Border = "/console/border";
     Verify = "/console/verify";
     ReadCode = "/console/read";
-    ReadHeadline = "/console/headline";
     TrustBundle = "/console/trust/bundle";
     StatusList = "/console/trust/status";
     BuyerView(secret) = "/console/buyer/{secret}";
@@ -109,7 +108,6 @@ addresses! {
     Overview = "/console/overview";
     Desk = "/console/desk";
     Cases = "/console/cases";
-    Case(case) = "/console/cases/{case}";
     SubmitCase(case) = "/console/cases/{case}/submit";
     WithdrawCase(case) = "/console/cases/{case}/withdraw";
     ChangeMandate(case) = "/console/cases/{case}/mandate";

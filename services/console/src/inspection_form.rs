@@ -426,37 +426,41 @@ mod tests {
         let measured = json!([{ "item": "brake.force_left", "position": "axle1" }]);
         let filled: InspectionReport =
             serde_json::from_value(json!({ "measurements": measured })).unwrap();
-        for (field, description, name) in [
-            ("report.report_number", "is required", "number"),
-            ("report.date", "is required", "date"),
-            (
-                "report.vehicle.odometer",
-                "is required for all but trailers",
-                "odometer",
-            ),
+        let item = |name, position| [("item", name), ("position", position)];
+        for (field, missing_item, name) in [
+            ("report.report_number", None, "number"),
+            ("report.date", None, "date"),
+            ("report.vehicle.odometer", None, "odometer"),
             (
                 "report.findings",
-                "identity.vin is missing: The VIN",
+                Some(item("identity.vin", "")),
                 "identity.vin@",
             ),
             (
                 "report.measurements",
-                "brake.force_left at axle1 is missing: Force",
+                Some(item("brake.force_left", "axle1")),
                 "brake.force_left@axle1",
             ),
             (
                 "report.measurements[0].typed",
-                "can be two numbers",
+                None,
                 "brake.force_left@axle1",
             ),
-            ("report.client", "is wrong", ""),
+            ("report.client", None, ""),
         ] {
             assert_eq!(
                 filled.violated_input(
                     &sheet(),
                     &FieldViolation {
                         field: field.to_owned(),
-                        description: description.to_owned(),
+                        reason: missing_item
+                            .map_or("REQUIRED", |_| "ITEM_MISSING")
+                            .to_owned(),
+                        arguments: missing_item
+                            .into_iter()
+                            .flatten()
+                            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                            .collect(),
                         ..Default::default()
                     }
                 ),

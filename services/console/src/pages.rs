@@ -89,7 +89,6 @@ fn public_routes() -> Routes {
         .all_but_post(verify::device::serve_trust_bundle)
         .all_but_post(verify::device::serve_status_list)
         .post(verify::device::read_qr_code_from_photo)
-        .post(verify::device::ask_old_page_to_reload)
         .get(verify::show_officers_form)
         .post(verify::answer_form)
         .all_but_post(shipping::show_buyer_view)

@@ -10,7 +10,6 @@ pub(crate) mod catalogue;
 pub(crate) mod catalogue_upload;
 mod compress;
 mod cross_border;
-pub(crate) mod deprecation;
 pub(crate) mod descriptors;
 mod fact_words;
 pub(crate) mod failure;
@@ -71,7 +70,6 @@ use crate::sandbox::key_exchange::ApiKeyExchange;
 use crate::sandbox::store::SandboxStore;
 use crate::{Config, Error, Version};
 use catalogue::catalogue;
-use deprecation::CallDeprecations;
 use failure::unwrap_or_error_response;
 use middleware::{CallContext, with_audit_and_size_limits, with_call_context};
 use origin::{client_address, legal_basis_from_headers, purpose_from_headers, truncate_to_network};
@@ -316,7 +314,7 @@ impl Server {
     }
 
     /// Charges the call to the caller's quota, unpacks its body, and hands it to the handler of its protocol. The response gets
-    /// the headers about quota and deprecations.
+    /// the headers about the quota.
     async fn serve_within_quota(
         &self,
         protocol: Protocol,
@@ -396,12 +394,7 @@ impl Server {
             purpose: purpose_from_headers(&parts.headers),
             basis: stated_basis,
             caller,
-            notices: CallDeprecations::default(),
         };
-        let deprecations = call_context.notices.clone();
-        if let Some(notice) = method.and_then(|method| method.deprecated.as_ref()) {
-            deprecations.add(notice);
-        }
 
         let call = async {
             match protocol {
@@ -414,7 +407,6 @@ impl Server {
         };
         let mut response = with_call_context(call_context, call).await;
 
-        deprecations.write_headers(response.headers_mut());
         if let Some(quota) = quota {
             quota.write_headers(response.headers_mut());
         }
@@ -529,7 +521,7 @@ impl Server {
 
 fn add_cors_headers(headers: &mut HeaderMap, origin: HeaderValue) {
     const EXPOSED: &str = "grpc-status, grpc-message, grpc-status-details-bin, x-request-id, retry-after, ratelimit, \
-        ratelimit-policy, deprecation, sunset, link, upload-offset, upload-complete, etag, location, \
+        ratelimit-policy, link, upload-offset, upload-complete, etag, location, \
         content-disposition, www-authenticate, grpc-accept-encoding, tongguan-more-rows, idempotent-replayed";
 
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);

@@ -166,7 +166,7 @@ async fn corrected_name_and_price_keep_link_and_certificate(settings: Settings) 
     assert_page_says(
         console
             .post(
-                &format!("/console/contracts/{}", office.contract_id),
+                &format!("/console/contracts/{}/terms", office.contract_id),
                 "contract.buyer.name=Sample",
             )
             .await,

@@ -49,7 +49,7 @@ async fn each_mistake_gets_its_own_chinese_sentence_at_its_field(settings: Setti
     );
     let company = ("/console/company".to_owned(), COMPANY.to_owned());
     let contract = (
-        format!("/console/contracts/{}", office.contract_id),
+        format!("/console/contracts/{}/terms", office.contract_id),
         format!("etag={}&{CONTRACT}", text(&stored_contract["etag"])),
     );
     let licence = (

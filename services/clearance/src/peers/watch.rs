@@ -13,7 +13,6 @@ use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_cars::DATA_LOST_HEADER;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{StreamCursor, Tenant};
-use tonic::Code;
 
 use super::{PeerClients, call_unless_silent, map_peer_error};
 use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
@@ -181,12 +180,11 @@ impl PeerClients {
                 ..Default::default()
             };
             let request = self.build_request(tenant, request, self.timeout);
-            let page = match client.list_publications(request).await {
-                Ok(page) => page.into_inner(),
-                // During a rolling upgrade, an older replica lacks this method. It judges only by the packs in force.
-                Err(status) if status.code() == Code::Unimplemented => return Ok(by_market),
-                Err(status) => return Err(map_peer_error("destinations")(status)),
-            };
+            let page = client
+                .list_publications(request)
+                .await
+                .map_err(map_peer_error("destinations"))?
+                .into_inner();
 
             for pack in page
                 .publications

@@ -15,4 +15,3 @@ verify-particulars = The source of each fact, and other particulars
 verify-other-key = The issuer's keys are not those that this device remembers. The answer below is the server's word alone. Ask the issuer whether its root key has changed.
 verify-this-certificate = Check this certificate
 verify-download = Download the certificate (PDF)
-verify-reload = This page is out of date. Load it again, and repeat the check.

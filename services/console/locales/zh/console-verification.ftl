@@ -15,4 +15,3 @@ verify-particulars = 各项事实的来源及其他详情
 verify-other-key = 签发方的密钥与本设备记住的不同，以下结果仅来自服务器。请向签发方确认根密钥是否已更换。
 verify-this-certificate = 核验本证书
 verify-download = 下载证书（PDF）
-verify-reload = 本页面已过期。请刷新后重新核验。

@@ -11,11 +11,7 @@ use crate::texts::{TEXTS, text};
 
 /// The kind and the arguments of an invalid field; `None` if this version does not know them.
 pub(crate) fn read_violation(violation: &FieldViolation) -> Option<KnownViolation> {
-    KnownViolation::read(
-        &violation.reason,
-        &violation.arguments,
-        &violation.description,
-    )
+    KnownViolation::read(&violation.reason, &violation.arguments)
 }
 
 impl Locale {

@@ -302,8 +302,7 @@ pub(super) async fn answer_form(_: address::Border, public: PublicContext, body:
         code: String::new(),
         vin: form.field("vin").to_uppercase(),
         colour: form.field("colour").to_owned(),
-        // The page of version 0.4.0, which a phone may still have open, has the second name.
-        engine: [form.field("engine"), form.field("engine_tail")].concat(),
+        engine: form.field("engine").to_owned(),
         arriving: form.field("side").eq_ignore_ascii_case("import"),
     };
 

@@ -103,7 +103,7 @@ async fn fallback_verifies_an_arrival_for_a_browser_whose_session_has_ended() {
         ("vin", VIN),
         ("fallback", "yes"),
         ("side", "IMPORT"),
-        ("engine_tail", "123456"),
+        ("engine", "123456"),
     ];
     let page = env.send_form(form, &texts, &[]).await;
 

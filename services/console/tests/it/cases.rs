@@ -74,15 +74,6 @@ async fn reasons_of_the_service_are_shown_in_russian_and_chinese() {
 }
 
 #[tokio::test]
-async fn address_of_a_case_leads_to_its_car() {
-    let env = test_env(Config::default(), gateway_response);
-
-    let page = env.open("/console/cases/c-1").await;
-
-    assert_eq!(page.header("location"), "/console/cars/c-1");
-}
-
-#[tokio::test]
 async fn licensed_car_is_not_reloaded_while_it_waits_for_an_unavailable_service() {
     let env = test_env(Config::default(), |call| {
         let parked = call

@@ -157,7 +157,7 @@ async fn outage_gives_502_and_a_refusal_names_its_fields() {
     let refused = env.open("/console/cars/x").await;
     assert_eq!(refused.status, 400);
     assert!(refused.text.contains("is no UUID") && refused.text.contains("INVALID_FIELDS"));
-    assert_eq!(env.open("/console/cases/..%2F..").await.status, 404);
+    assert_eq!(env.open("/console/cars/..%2F..").await.status, 404);
 }
 
 #[tokio::test]

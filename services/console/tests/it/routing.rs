@@ -95,8 +95,8 @@ async fn unknown_address_asks_for_a_session_and_is_then_not_found() {
         "/console/files/nothing.js",
         "/console/sign-out",
         "/console/cases/c-1/withdraw",
-        "/console/cases/..%2Faccounts",
-        "/console/cases/%FF",
+        "/console/cars/..%2Faccounts",
+        "/console/cars/%FF",
     ] {
         let stranger = env.send(Request::get(path), "").await;
         let user = env.open(path).await;

@@ -9,7 +9,7 @@ use crate::{SCRIPT_INJECTION, test_env};
 fn gateway_response(call: &str) -> (u16, Value) {
     let path = call.split(['?', ' ']).nth(1).unwrap_or_default();
     let field = json!({ "item": "tyre.tread", "position": "axle1.left", "kind": "KIND_MEASURED", "textEn": SCRIPT_INJECTION, "unit": "mm" });
-    let missing = json!([{ "field": "report.measurements", "description": "tyre.tread at axle1.left is missing: Depth" }]);
+    let missing = json!([{ "field": "report.measurements", "reason": "ITEM_MISSING", "arguments": { "item": "tyre.tread", "position": "axle1.left" } }]);
     let report =
         json!({ "vehicle": { "vin": SCRIPT_INJECTION, "category": "VEHICLE_CATEGORY_M1" } });
     let draft = json!({ "id": "d-1", "revision": "4", "report": report, "missing": missing });

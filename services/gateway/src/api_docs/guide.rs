@@ -183,7 +183,7 @@ mod tests {
     #[test]
     fn every_generated_section_of_the_guide_is_filled() {
         assert!(guide_sections().all(|section| !section.html.contains("insert:")));
-        assert_eq!(guide_sections().count(), 13);
+        assert_eq!(guide_sections().count(), 12);
     }
 
     #[test]

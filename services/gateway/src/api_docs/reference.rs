@@ -215,10 +215,6 @@ fn write_method_section(page: &mut String, method: &ApiMethod) {
         "<p class=meta>{}</p>",
         escape_html(&method.usage.description)
     );
-    if let Some(notice) = &method.deprecated {
-        let notice = escape_html(&notice.to_string());
-        let _ = write!(page, "<p><strong>{notice}</strong></p>");
-    }
 
     match method.bindings.first() {
         Some(binding) => {

@@ -10,7 +10,6 @@ use prost_reflect::{
     Value,
 };
 
-use super::deprecation::{self, DeprecationNotice};
 use super::descriptors::custom_option_text;
 use super::privacy::identifies_vehicle_or_person;
 
@@ -57,10 +56,6 @@ pub(crate) struct ApiMethod {
     pub(crate) usage: usage::MethodUsage,
     pub(crate) input: MessageDescriptor,
     pub(crate) output: MessageDescriptor,
-    /// The deprecation notice, if the method is deprecated.
-    pub(crate) deprecated: Option<DeprecationNotice>,
-    /// Deprecated fields of the request at any depth, by full name.
-    pub(crate) deprecated_fields: HashMap<String, DeprecationNotice>,
 }
 
 /// One `google.api.http` binding.
@@ -155,8 +150,6 @@ pub(crate) fn describe_method(method: &MethodDescriptor) -> ApiMethod {
         usage: usage::MethodUsage::of(method),
         input: method.input(),
         output: method.output(),
-        deprecated: deprecation::deprecation_of_method(method),
-        deprecated_fields: deprecation::deprecations_of_nested_fields(&method.input()),
     }
 }
 

@@ -57,10 +57,9 @@ fn localize_status(status: &Status, language: Language) -> Status {
         let mut violations = bad_request.field_violations.clone();
         let (with_arguments, _) = read_violations(&details);
         for (violation, Violation { arguments, .. }) in violations.iter_mut().zip(with_arguments) {
-            violation.localized_message =
-                KnownViolation::read(&violation.reason, &arguments, &violation.description)
-                    .and_then(|known| known.translate(language))
-                    .map(|text| LocalizedMessage::new(language.code(), text));
+            violation.localized_message = KnownViolation::read(&violation.reason, &arguments)
+                .and_then(|known| known.translate(language))
+                .map(|text| LocalizedMessage::new(language.code(), text));
         }
         details.set_bad_request(violations);
     }

@@ -14,7 +14,6 @@ use tower::{Service, ServiceExt as _};
 
 use super::catalogue::{ApiMethod, catalogue};
 use super::cross_border::{audit_response_body, strip_unknown_fields};
-use super::deprecation::CallDeprecations;
 use super::grpc_gzip::decompress_request;
 use super::localize::{localize_trailers, requested_language};
 use super::privacy::{
@@ -41,8 +40,6 @@ pub(crate) struct CallContext {
     pub(crate) network: String,
     pub(crate) purpose: String,
     pub(crate) basis: String,
-    /// Deprecation notices, which the HTTP server adds to the response.
-    pub(crate) notices: CallDeprecations,
 }
 
 impl CallContext {
@@ -206,10 +203,6 @@ impl AuditingService {
         request: Request<Body>,
     ) -> Result<Response<Body>, Status> {
         let call_context = CALL_CONTEXT.try_with(Arc::clone).ok();
-        // Each of the two contexts below is `Some` only if the call needs that treatment.
-        let deprecation_context = call_context
-            .clone()
-            .filter(|_| !method.deprecated_fields.is_empty());
         let is_abroad_caller = call_context
             .as_ref()
             .is_some_and(|context| context.is_caller_abroad());
@@ -217,10 +210,9 @@ impl AuditingService {
             method.identifies_subject && (call_context.caller.is_some() || method.scope == "public")
         });
 
-        // The request is copied while the service reads it, because the audit entry and the deprecation notices need its fields.
-        let keep_message = audit_context.is_some() || deprecation_context.is_some();
+        // The request is copied while the service reads it, because the audit entry needs its fields.
         let captured = CapturedRequest {
-            keep_message,
+            keep_message: audit_context.is_some(),
             ..CapturedRequest::default()
         };
         let captured = Arc::new(Mutex::new(captured));
@@ -259,14 +251,6 @@ impl AuditingService {
                 most: method.max_request_bytes(),
             };
             return Ok(Status::from(error).into_http());
-        }
-
-        if let Some(call_context) = deprecation_context {
-            call_context.notices.add_deprecated_fields_set_in_request(
-                &method.input,
-                &method.deprecated_fields,
-                &captured.message,
-            );
         }
 
         let Some(call_context) = audit_context else {

@@ -126,7 +126,7 @@ fn collect_vehicle_identifiers(message: &DynamicMessage, identifiers: &mut BTree
 }
 
 /// Calls `visit` for each element of a list or map, or for the value itself.
-pub(super) fn for_each_element(value: &Value, visit: &mut dyn FnMut(&Value)) {
+fn for_each_element(value: &Value, visit: &mut dyn FnMut(&Value)) {
     match value {
         Value::List(values) => values
             .iter()

@@ -152,7 +152,6 @@ async fn docs_page_names_every_method_and_loads_nothing_external() {
         "000SANDB8R0000001",
         "x-legal-basis",
         "CURSOR_PRUNED",
-        "RFC 9745",
         "vehicle.first_registered",
         "licence_officer",
         "registeredFrom.year",

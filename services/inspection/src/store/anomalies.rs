@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt;
 use tongguan_access::Reach;
 
 use sqlx::types::Json;
@@ -18,7 +17,7 @@ use crate::domain::inspection::Inspection;
 use crate::domain::review::ReviewState;
 
 /// Filter of a list.
-#[derive(Clone, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct AnomalyFilter {
     pub(crate) kind: Option<AnomalyKind>,
     pub(crate) inspection: Option<Uuid>,
@@ -29,24 +28,6 @@ pub(crate) struct AnomalyFilter {
     pub(crate) found_until: Option<OffsetDateTime>,
     /// Only anomalies that keep their report from counting while they are open.
     pub(crate) only_blocking: bool,
-}
-
-/// Page tokens contain this text. `only_blocking` appears only if it is set, so that tokens of version 0.3.0 stay valid.
-impl fmt::Debug for AnomalyFilter {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut filter = f.debug_struct("AnomalyFilter");
-        filter.field("kind", &self.kind);
-        filter.field("inspection", &self.inspection);
-        filter.field("body", &self.body);
-        filter.field("vin", &self.vin);
-        filter.field("standing", &self.standing);
-        filter.field("found_from", &self.found_from);
-        filter.field("found_until", &self.found_until);
-        if self.only_blocking {
-            filter.field("only_blocking", &self.only_blocking);
-        }
-        filter.finish()
-    }
 }
 
 #[derive(sqlx::FromRow)]

@@ -17,7 +17,7 @@ pub(super) struct BackupArgs {
     /// Folder to create; must be new or empty.
     folder: PathBuf,
     /// Service to back up; repeat the option for several. By default, all are backed up.
-    #[arg(long = "service", visible_alias = "role", value_name = "SERVICE")]
+    #[arg(long = "service", value_name = "SERVICE")]
     roles: Vec<Role>,
     /// Print the result as JSON.
     #[arg(long)]

@@ -118,23 +118,6 @@ mod tests {
     }
 
     #[test]
-    fn released_spellings_of_options_are_accepted() {
-        for (command, released, current) in [
-            (
-                "import cars.csv --token t",
-                "--to http://suite",
-                "--server http://suite",
-            ),
-            ("backup copy", "--role registry", "--service registry"),
-        ] {
-            assert_eq!(
-                parse(&format!("{command} {released}")).unwrap(),
-                parse(&format!("{command} {current}")).unwrap()
-            );
-        }
-    }
-
-    #[test]
     fn generated_reference_of_commands_is_current() {
         let options = MarkdownOptions::new()
             .title("Commands".to_owned())

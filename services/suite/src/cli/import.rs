@@ -53,7 +53,7 @@ pub(super) struct ImportArgs {
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// Address of the suite; by default `server.listen` of the configuration.
-    #[arg(long, visible_alias = "to", value_name = "URL")]
+    #[arg(long, value_name = "URL")]
     server: Option<String>,
     #[command(flatten)]
     bearer: BearerTokenArgs,

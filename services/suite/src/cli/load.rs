@@ -116,7 +116,7 @@ struct YearArgs {
     #[command(flatten)]
     comparison: ComparisonArgs,
     /// Send the cars to the gateway of a running suite whose roles were started with `load role`.
-    #[arg(long, alias = "server", hide = true, value_name = "URL", requires_all = ["behind", "issuer_key"], conflicts_with_all = ["apart", "postgres", "against"])]
+    #[arg(long, hide = true, value_name = "URL", requires_all = ["behind", "issuer_key"], conflicts_with_all = ["apart", "postgres", "against"])]
     to: Option<String>,
     /// Number of seconds by which the clock of that suite is behind the machine's.
     #[arg(long, hide = true, requires = "to")]

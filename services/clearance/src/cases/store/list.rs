@@ -1,7 +1,5 @@
 //! Lists of cases: a tenant sees its own cases, an authority those of every exporter.
 
-use std::fmt;
-
 use tongguan_storage::{Result, build_query, chunks, push_list};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -12,7 +10,7 @@ use super::owning_tenant::RecordOwner;
 use crate::cases::domain::{Case, State};
 
 /// The filters of a list; an empty filter matches everything.
-#[derive(Clone, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct CaseFilter {
     pub(crate) state: Option<State>,
     pub(crate) destination: String,
@@ -40,34 +38,6 @@ impl CaseFilter {
         let numbers = [&self.vin, &self.licence, &self.declaration];
         !self.to_confirm
             && (!may_wait_for_officer || numbers.iter().any(|number| !number.is_empty()))
-    }
-}
-
-/// Page tokens contain this text. Filters added later appear only if they are set, so that older tokens stay valid.
-impl fmt::Debug for CaseFilter {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut filter = f.debug_struct("Filter");
-        filter.field("state", &self.state);
-        filter.field("destination", &self.destination);
-        filter.field("exporter", &self.exporter);
-        filter.field("vin", &self.vin);
-        if self.to_confirm {
-            filter.field("to_confirm", &self.to_confirm);
-        }
-        if self.with_mandate {
-            filter.field("with_mandate", &self.with_mandate);
-        }
-        let numbers = [
-            ("licence", &self.licence),
-            ("declaration", &self.declaration),
-        ];
-        for (name, number) in numbers.iter().filter(|(_, number)| !number.is_empty()) {
-            filter.field(name, number);
-        }
-        if let Some(agent) = &self.agent {
-            filter.field("agent", agent);
-        }
-        filter.finish()
     }
 }
 

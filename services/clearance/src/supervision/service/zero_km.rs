@@ -118,12 +118,9 @@ fn page_token_for_filter(caller: &Caller, method: &str, filter: ZeroKmFilter<'_>
         filter.scope.exporter,
         filter.month,
         &max_km,
+        filter.from_month,
+        filter.maker,
     ];
-
-    // These filters count only if they are set, so that the tokens of version 0.3.0 stay valid.
-    if !filter.from_month.is_empty() || !filter.maker.is_empty() {
-        query.extend([filter.from_month, filter.maker]);
-    }
     query.extend(filter.seller);
     PageToken::for_query(&query)
 }

@@ -37,7 +37,7 @@ fn describe_fault(fault: &FieldFault, language: Language) -> String {
         .map(|(name, value)| (name.to_owned(), value.to_owned()))
         .collect();
 
-    KnownViolation::read(fault.kind().code(), &arguments, &fault.description)
+    KnownViolation::read(fault.kind().code(), &arguments)
         .and_then(|violation| violation.translate(language))
         .unwrap_or_else(|| fault.description.clone())
 }

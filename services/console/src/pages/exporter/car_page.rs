@@ -26,7 +26,7 @@ use crate::api::default_if_refused;
 use crate::api_date::format_api_date;
 use crate::cases::CaseExt as _;
 use crate::documents::DocumentNames;
-use crate::page::{Layout, redirect_to, render_page};
+use crate::page::{Layout, render_page};
 use crate::pages::authority::{Measures, Timeline, describe_change};
 use crate::pages::shipping::translate_warnings;
 use crate::pages::{Page, PageContext, validate_id};
@@ -179,11 +179,6 @@ impl CarPage {
 fn last_day_of_mandate(document: &Document) -> Option<String> {
     let terms = document.statements.as_ref()?.mandate.as_ref()?;
     terms.valid_until.as_ref().map(format_api_date)
-}
-
-/// A case has no page of its own. Earlier releases gave out this address.
-pub(super) async fn open_car_of_case(address::Case(id): address::Case, _: PageContext) -> Page {
-    Ok(redirect_to(address::Car(validate_id(&id)?)))
 }
 
 pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageContext) -> Page {

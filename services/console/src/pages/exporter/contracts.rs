@@ -166,14 +166,6 @@ pub(super) async fn update(
     save(&context, Some(&id)).await
 }
 
-/// Takes the form at the address that it has in release 0.6.0.
-pub(super) async fn update_at_contract(
-    address::Contract(id): address::Contract,
-    context: PageContext,
-) -> Page {
-    save(&context, Some(&id)).await
-}
-
 /// Shows the form of a stored contract, or of a new one.
 async fn show_form(context: &PageContext, id: Option<&str>) -> Page {
     let contract = if let Some(id) = id {

@@ -19,7 +19,7 @@ use super::selection::{
 use super::step_page::BulkStep;
 use super::{success_notice_from_query, with_success_notice};
 use crate::address::{self, Address as _, Url, cars_query};
-use crate::api::{ApiError, default_if_refused};
+use crate::api::default_if_refused;
 use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
@@ -363,11 +363,8 @@ pub(super) async fn show_batch(address::Batch(id): address::Batch, context: Page
         let query = GetLicenceApplicationRequest {
             batch_id: id.to_owned(),
         };
-        match context.gateway.call(&query).await {
-            // A service of version 0.3.0 lacks the method.
-            Err(ApiError::Refused(refusal)) if matches!(refusal.status, 404 | 501) => {}
-            application => return Ok(show_application(&context, application?).await),
-        }
+        let application = context.gateway.call(&query).await?;
+        return Ok(show_application(&context, application).await);
     }
 
     let papers = if batch.state() == State::Cancelled {

@@ -24,9 +24,8 @@ pub(in crate::pages) async fn reports_own_steps(context: &PageContext) -> Result
         page_size: 1,
         ..Default::default()
     };
-    let stated = default_if_refused(context.gateway.call(&query).await)?.reports_own_steps;
-    // A service of version 0.4.0 does not state it.
-    Ok(stated.unwrap_or(!context.user.has_scope("clearance.licence")))
+    let batches = default_if_refused(context.gateway.call(&query).await)?;
+    Ok(batches.reports_own_steps())
 }
 
 pub(super) async fn fetch_licence_recorder_role(

@@ -65,17 +65,3 @@ pub(in crate::pages) async fn read_qr_code_from_photo(
     };
     Ok(content_response("text/plain; charset=utf-8", text))
 }
-
-/// The page of version 0.4.0 may still be open on a phone. It would take a refusal for a lack of network, and show no findings.
-pub(in crate::pages) async fn ask_old_page_to_reload(
-    _: address::ReadHeadline,
-    PublicContext { request, .. }: PublicContext,
-) -> Page {
-    let objection = serde_json::json!({
-        "title": text!(request.language, "verify-heading-unchecked"),
-        "meaning": "",
-        "hasObjection": true,
-        "verdict": text!(request.language, "verify-reload"),
-    });
-    Ok(content_response("application/json", objection.to_string()))
-}

@@ -81,10 +81,6 @@ fn build_operation(method: &ApiMethod, binding: &HttpBinding) -> Value {
             "example": example_request(&method.input),
         }}})
     };
-    let notice = method
-        .deprecated
-        .as_ref()
-        .map_or_else(String::new, |notice| format!(" {notice}"));
 
     let mut operation = json!({
         "operationId": format!("{}_{}{suffix}", method.service_name, method.name),
@@ -93,9 +89,8 @@ fn build_operation(method: &ApiMethod, binding: &HttpBinding) -> Value {
         "responses": build_responses(method),
         "tags": [method.service_name],
         "summary": method.first_comment_sentence(),
-        "description": format!("{} Scope: `{}`. {}{notice}", method.comment, method.scope, method.usage.description),
+        "description": format!("{} Scope: `{}`. {}", method.comment, method.scope, method.usage.description),
         "security": (method.scope == "public").then(|| json!([])),
-        "deprecated": method.deprecated.is_some().then_some(true),
         "x-scope": method.scope,
         "x-grpc": format!("{}/{}", method.service, method.name),
     });

@@ -7,7 +7,6 @@ use prost_reflect::{EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor};
 use serde_json::{Map, Value, json};
 
 use crate::edge::catalogue::{catalogue, proto_comment};
-use crate::edge::deprecation;
 use crate::edge::descriptors::{collect_nested_message_types, is_required};
 
 /// Returns the schemas of all messages and enums in requests and responses, by full name.
@@ -63,10 +62,6 @@ fn message_schema(message: &MessageDescriptor, is_request_only: bool) -> Value {
         let description = proto_comment(&field.parent_message().parent_file(), field.path());
         if !description.is_empty() && schema.get("$ref").is_none() {
             schema["description"] = json!(description);
-        }
-        if let Some(notice) = deprecation::deprecation_of_field(&field) {
-            schema["deprecated"] = json!(true);
-            schema["description"] = json!(format!("{description} {notice}").trim());
         }
         if is_request_only && is_required(&field) && !is_in_path(&field) {
             required_names.push(json!(field.json_name()));

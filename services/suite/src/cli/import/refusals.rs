@@ -60,14 +60,10 @@ pub(super) fn describe_row_refusal(
         .filter(|violation| !missing_fields.contains(&last_path_segment(&violation.field)));
     for violation in invalid {
         let heading = column_heading_for_field(&violation.field, language);
-        let description = KnownViolation::read(
-            &violation.reason,
-            &violation.arguments,
-            &violation.description,
-        )
-        .filter(|_| language != Language::English)
-        .and_then(|known| known.translate(language))
-        .unwrap_or_else(|| violation.description.clone());
+        let description = KnownViolation::read(&violation.reason, &violation.arguments)
+            .filter(|_| language != Language::English)
+            .and_then(|known| known.translate(language))
+            .unwrap_or_else(|| violation.description.clone());
         parts.push(text!(
             language,
             "cli-import-invalid-field",
