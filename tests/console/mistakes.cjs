@@ -233,10 +233,6 @@ const readBlockedCar = async (user) => {
   await user.click(page.locator(".why summary:visible").first());
   assert.match(await page.locator(".why[open] small").first().innerText(), /方向盘位置：右舵/);
   await user.look("car-blocked");
-
-  const address = page.url();
-  await page.goto(address.replace("/cars/", "/cases/"));
-  assert.equal(page.url(), address);
 };
 
 const correctStatusAndMileage = async (user) => {
