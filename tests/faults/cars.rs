@@ -102,10 +102,22 @@ impl Callers {
         self.0.is_stopping.store(true, Ordering::Relaxed);
     }
 
-    /// Repeats the same requests for the first `cars` cars.
-    pub(crate) async fn repeat_cars(&self, cars: usize) -> Vec<CarResult> {
+    /// Repeats the requests that led to `results`. Each car that ends otherwise is a fault.
+    pub(crate) async fn repeat_cars(&self, results: &[CarResult]) {
         self.0.is_stopping.store(false, Ordering::Relaxed);
-        self.run_cars(cars as u32).await
+        let repeated_results = self.run_cars(results.len() as u32).await;
+
+        for (before, after) in results.iter().zip(&repeated_results) {
+            if before != after {
+                self.0.ledger.record_fault(format!(
+                    "{} was {} and is {}, the same certificate: {}",
+                    before.name,
+                    before.state,
+                    after.state,
+                    before.certificate == after.certificate
+                ));
+            }
+        }
     }
 
     /// Takes a car to its certificate, and no further.

@@ -13,7 +13,7 @@ use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_rpc::Channel;
 use tongguan_testkit::read_number;
 
-use crate::cars::{Callers, CarResult};
+use crate::cars::Callers;
 use crate::cluster::PostgresCluster;
 use crate::deployment::Deployment;
 use crate::ledger::CallLedger;
@@ -113,9 +113,8 @@ pub(crate) async fn run_crash_test(
 
     // The same cars send the same requests again; the ledger compares each answer with the first.
     let acknowledged = ledger.acknowledged_count();
-    let repeated_results = callers.repeat_cars(results.len()).await;
+    callers.repeat_cars(&results).await;
     let mut faults = ledger.faults();
-    faults.extend(describe_changed_results(&results, &repeated_results));
     if ledger.acknowledged_count() != acknowledged {
         faults.push("a journey went another way the second time".to_owned());
     }
@@ -138,21 +137,6 @@ pub(crate) async fn run_crash_test(
         faults.push(format!("no car came to a certificate: {results:?}"));
     }
     faults
-}
-
-fn describe_changed_results(before: &[CarResult], after: &[CarResult]) -> Vec<String> {
-    let pairs = before
-        .iter()
-        .zip(after)
-        .filter(|(before, after)| before != after);
-    let describe = |(before, after): (&CarResult, &CarResult)| {
-        let same = before.certificate == after.certificate;
-        format!(
-            "{} was {} and is {}, the same certificate: {same}",
-            before.name, before.state, after.state
-        )
-    };
-    pairs.map(describe).collect()
 }
 
 /// Registers a car with an owner; a later check searches the files for the owner's name.

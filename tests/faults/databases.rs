@@ -24,7 +24,7 @@ async fn assert_survives(deployment: Deployment, disturbance: impl AsyncFnOnce(&
         ledger.acknowledged_count()
     );
 
-    assert_eq!(results, callers.repeat_cars(results.len()).await);
+    callers.repeat_cars(&results).await;
     let mut faults = ledger.faults();
     faults.extend(deployment.stop_and_examine().await);
     assert!(faults.is_empty(), "{}", faults.join("\n"));

@@ -12,6 +12,7 @@ use http_body_util::{BodyExt, Full};
 use prost_reflect::{DynamicMessage, MethodDescriptor};
 use tokio::sync::watch;
 use tokio::time::Instant;
+use tongguan_api::common::v1::Problem;
 use tongguan_rpc::{Body, Channel};
 use tonic::{Code, Status};
 use tower::ServiceExt;
@@ -139,8 +140,11 @@ impl LedgerState {
             let request = Request::from_parts(head.clone(), Body::new(Full::new(bytes.clone())));
             let result = tokio::time::timeout(time_limit, read_response(&channel, request)).await;
             let timed_out = |_| Err(Status::new(Code::DeadlineExceeded, "no answer at all"));
+            let result = result
+                .unwrap_or_else(timed_out)
+                .and_then(|response| fail_on_outage_of_a_car(&path, response));
 
-            match result.unwrap_or_else(timed_out) {
+            match result {
                 Ok(response) => {
                     self.record_response(&path, &bytes, &response.body);
                     let trailers = std::future::ready(Some(Ok(response.trailers)));
@@ -218,6 +222,26 @@ async fn read_response(
         Some(status) => Err(status),
         None => Err(Status::new(Code::Unavailable, "the answer has no end")),
     }
+}
+
+/// A call about many cars reports an outage in the result of the car that met it. A careful client
+/// then repeats the whole request.
+fn fail_on_outage_of_a_car(
+    path: &str,
+    response: CompleteResponse,
+) -> Result<CompleteResponse, Status> {
+    let message =
+        DynamicMessage::decode(METHODS[path].output(), strip_frame_header(&response.body)).unwrap();
+    let outage = message
+        .get_field_by_name("results")
+        .iter()
+        .flat_map(|results| results.as_list().unwrap_or_default())
+        .filter_map(|result| result.as_message()?.get_field_by_name("problem"))
+        .filter_map(|problem| problem.as_message()?.transcode_to::<Problem>().ok())
+        .map(|problem| Status::new(problem.code.into(), problem.message))
+        .find(is_outage);
+
+    outage.map_or(Ok(response), Err)
 }
 
 /// Returns true if the outcome of the request is unknown and the same request may be sent again.

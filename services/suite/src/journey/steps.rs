@@ -15,7 +15,7 @@ use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_certificate::verify::VerifyOptions;
 use tongguan_certificate::{Algorithm, PublicKey, StatusList, Timestamp, TrustBundle, verify};
 use tongguan_rpc::Channel;
-use tonic::Code;
+use tonic::{Code, Status};
 
 use super::{
     IssuedCertificate, Journey, JourneyError, Refusal, UNCERTIFIED, UNDECIDED, step_failure_error,
@@ -279,12 +279,7 @@ impl Journey<'_> {
         for problem in results.into_iter().filter_map(|result| result.problem) {
             let code = Code::from(problem.code);
             if !is_refusal(code) {
-                let message = problem.message;
-                return Err(JourneyError::CarFailed {
-                    step: STEP,
-                    code,
-                    message,
-                });
+                return Err(step_failure_error(STEP, Status::new(code, problem.message)));
             }
             self.refusals.push(Refusal::from_problem(STEP, problem));
         }
