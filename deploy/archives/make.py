@@ -141,6 +141,7 @@ def add_program_and_manual(folder: Path, platform: Platform, program: Path, vers
     readme = (HERE / "README.txt").read_text(encoding="utf-8").format(version=version, starter=platform.starter)
     (folder / "README.txt").write_text(readme, encoding="utf-8-sig", newline=line_end)
     shutil.copytree(ROOT / "docs", folder / "docs")
+    shutil.copyfile(ROOT / "CHANGELOG.md", folder / "CHANGELOG.md")
 
 
 def remove_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:
