@@ -221,6 +221,8 @@ connections() { # of two suites of its own
     cp "$root/tests/interop/connections.mjs" "$work/typescript" && timeout 180 "$python" "$root/tests/interop/connections.py" "$binary" "$work/typescript"
 }
 
+example_adapter() { PYTHONPATH=$root/tests/released "$python" "$root/tests/interop/provider.py" "$binary" "$root"; }
+
 integration_guide() { PATH=${python%/*}:$PATH TONGGUAN_BIN=$binary tests/interop/integration.sh; }
 
 readme_call() { # the figures change with the day, so only their presence is checked
@@ -248,7 +250,7 @@ check 'python: says what it must' decided "$work/python.out"
 check 'python: types and style' check_python
 check 'scripts: types and style' check_scripts
 check 'python: tests' test_python
-check 'python: the example adapter orders once' "$python" "$root/tests/interop/provider.py" "$binary" "$root"
+check 'python: the example adapter orders once' example_adapter
 check 'python: builds and installs as a wheel' rebuild_python
 check 'python: quick-start with the wheel' python_quickstart
 check 'typescript: quick-start' typescript_quickstart

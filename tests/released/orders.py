@@ -1,39 +1,19 @@
 """Records the orders at a SIMULATED provider: a paid report, an open order, and a spent budget."""
 
-import os
-import subprocess
-import sys
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from datetime import datetime
-from pathlib import Path
 
+from example_server import ADAPTER_TOKEN, run_example
 from release import Json, Release, caller, select_fields
 
-EXAMPLES = Path(__file__).resolve().parents[2] / "libs/clients/python/examples"
-TOKEN = "token-of-the-recording"
 PAID_VIN = "LSVTGD019N0000109"
 OPEN_VIN = "LSVTGD019N0000111"
 UNORDERED_VIN = "LSVTGD019N0000112"
 
 
-@contextmanager
-def run_example(name: str, *arguments: str) -> Iterator[tuple[subprocess.Popen[str], str]]:
-    """Runs an example of the Python client on a free port, and yields it with its address."""
-    command = [sys.executable, str(EXAMPLES / name), "--port", "0", *arguments]
-    environment = {**os.environ, "ADAPTER_TOKEN": TOKEN}
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment) as process:
-        try:
-            assert process.stdout is not None
-            yield process, process.stdout.readline().split()[-1]
-        finally:
-            process.kill()
-
-
 def describe_source(adapter: str) -> dict[str, str]:
     """The provider's settings, which the replay repeats."""
-    settings = {"PROFILE": "provider", "BASE_URL": adapter, "TOKEN": TOKEN, "NAME": "Acme Reports"}
+    settings = {"PROFILE": "provider", "BASE_URL": adapter, "TOKEN": ADAPTER_TOKEN, "NAME": "Acme Reports"}
     settings |= {"SIMULATED": "true", "COMMERCIAL": "true", "DAILY_ORDERS": "2", "RETRIES": "0"}
     return {f"TONGGUAN_MAINTENANCE__SERVICE__SOURCES__ACME__{name}": value for name, value in settings.items()}
 
