@@ -11,7 +11,7 @@
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 
-readonly PATRONI=4.1.5 PSYCOPG=3.3.10
+readonly PATRONI=5.0.0 PSYCOPG=3.3.11
 readonly ROLES=(registry maintenance destinations inspection clearance gateway)
 # Namespace and last number of its address.
 declare -rA HOSTS=([db1]=11 [db2]=12 [db3]=13 [etcd1]=21 [etcd2]=22 [etcd3]=23 [near]=31 [far]=32)
