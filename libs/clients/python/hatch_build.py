@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import os
+import re
+import shutil
 import subprocess
 import sys
 import sysconfig
@@ -11,6 +13,19 @@ from pathlib import Path
 from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
+
+# A method that only the services of an installation may call, with its comment, as `buf format` lays it out.
+PEER_METHOD = re.compile(
+    r"""
+    (?:^[ ]{2}//.*\n)*
+    ^[ ]{2}rpc[ ].*\n
+    (?:[ ]{4}.*\n)*
+    [ ]{4}option[ ]\(common\.v1\.scope\)[ ]=[ ]"\w+\.peer";\n
+    (?:[ ]{4}.*\n)*
+    [ ]{2}}\n
+    """,
+    re.MULTILINE | re.VERBOSE,
+)
 
 
 def find_schema(root: Path) -> Path:
@@ -24,6 +39,13 @@ def find_schema(root: Path) -> Path:
     )
 
 
+def copy_public_schema(schema: Path, target: Path) -> None:
+    """Copies the schema without its peer methods. protoc has no option that leaves a method out."""
+    shutil.copytree(schema, target, dirs_exist_ok=True, copy_function=shutil.copyfile)
+    for file in target.glob("tongguan/**/*.proto"):
+        file.write_text(PEER_METHOD.sub("", file.read_text(encoding="utf-8")), encoding="utf-8")
+
+
 def generate(schema: Path, output: Path) -> None:
     """Writes modules and type stubs. google/api and google/type are left out: googleapis-common-protos has them."""
     files = sorted(str(file.relative_to(schema)) for file in schema.glob("tongguan/**/*.proto"))
@@ -32,8 +54,11 @@ def generate(schema: Path, output: Path) -> None:
     options += [f"--{kind}_out=quiet:{output}" for kind in ("mypy", "mypy_grpc")]
     # protoc finds its plugins on PATH, and a virtual environment need not be activated.
     path = os.pathsep.join([sysconfig.get_path("scripts"), os.environ.get("PATH", os.defpath)])
-    command = [sys.executable, "-m", "grpc_tools.protoc", f"-I{schema}", *options, *files]
-    subprocess.run(command, check=True, env={**os.environ, "PATH": path})
+
+    with tempfile.TemporaryDirectory() as public_schema:
+        copy_public_schema(schema, Path(public_schema))
+        command = [sys.executable, "-m", "grpc_tools.protoc", f"-I{public_schema}", *options, *files]
+        subprocess.run(command, check=True, env={**os.environ, "PATH": path})
 
 
 class GenerateFromSchema(BuildHookInterface[Any]):
