@@ -51,10 +51,9 @@ def inspect(release: Release, car: Json, exporter: Json, bodies: dict[str, str])
     return f"/v1/inspections/{release.write(inspector, '/v1/inspections', report)['id']}"
 
 
-def license_case(release: Release, car: Json, exporter: Json, case_id: str) -> str:
-    new = {"commodity_code": car["trip"]["commodity_code"], "destination": car["destination"]}
-    created = release.write(exporter, "/v1/licenceBatches", {**new, "declared_quantity": 1, "case_ids": [case_id]})
-    batch = f"/v1/licenceBatches/{created['batchId']}"
+def license_case(release: Release, exporter: Json, case_id: str) -> str:
+    (formed,) = release.post(exporter, "/v1/licenceBatches:form", {"case_ids": [case_id]})["batches"]
+    batch = f"/v1/licenceBatches/{formed['batchId']}"
     release.write(exporter, f"{batch}:submit", {})
     licence = {"licence_number": "SIMULATED-1", "issuer": "SIMULATED", "quantity": 1, "simulated": True}
     release.write(
@@ -143,7 +142,7 @@ def clear(release: Release, car: Json, state: str, bodies: dict[str, str]) -> No
         submit_car(release, exporter, case_id)
     if state == "CERTIFIED":
         release.wait(exporter, case, "READY")
-        paths.append(license_case(release, car, exporter, case_id))
+        paths.append(license_case(release, exporter, case_id))
     release.wait(exporter, case, state)
     if certificate := release.read(exporter, case).get("certificateId"):
         paths.append(f"/v1/certificates/{certificate}")
@@ -186,7 +185,8 @@ def sell(release: Release, car: Json) -> None:
     scan = {"sha256": sha256, "code": "registration-certificate", "case_ids": [case_id]}
     release.post(exporter, "/v1/cars:batchAttachScans", {"scans": [scan]})
 
-    # A later version may lay the invoice out differently, but must not issue it again.
+    # A later version may lay the invoice out differently, but must print the issued one.
+    release.post(exporter, "/v1/papers:issue", {"kind": "invoice", "case_ids": [case_id]})
     printed = release.send(exporter, "POST", "/v1/papers:print", {"kind": "invoice", "case_ids": [case_id]})
     issue = {name: printed["answer"][name] for name in ("paperNumber", "printNumber")}
     release.record("writes", {**printed, "answer": issue})
