@@ -68,7 +68,7 @@ fn reimport_skips_unchanged_cars_and_applies_corrections_only_with_update() {
     );
     let notes = String::from_utf8_lossy(&first.stderr);
     assert!(
-        notes.contains("未读取的列：序号\n") && notes.contains("GB18030"),
+        notes.contains("未读取的列：序号\n") && notes.contains("GBK"),
         "{notes}"
     );
 

@@ -163,8 +163,7 @@ def clear(suite, dossier):
         reasons = [reason["textEn"] for reason in decided.get("decision", {}).get("reasons", []) if reason["weight"] != "WEIGHT_TELLS"]
         sys.exit(f"{decided['state']}; answers of {answered}; {reasons}")
 
-    batch = {"commodityCode": dossier["trip"]["commodity_code"], "destination": dossier["destination"], "declaredQuantity": 1}
-    batch = suite.call(exporter, "/v1/licenceBatches", batch | {"caseIds": [case]})["batchId"]
+    batch = suite.call(exporter, "/v1/licenceBatches:form", {"caseIds": [case]})["batches"][0]["batchId"]
     suite.call(exporter, f"/v1/licenceBatches/{batch}:submit", {})
     today = datetime.datetime.now(datetime.timezone(datetime.timedelta(hours=8)))
     licence = {

@@ -9,9 +9,11 @@ use std::time::Duration;
 
 use http::{HeaderMap, HeaderValue, Request, Response};
 use http_body_util::{BodyExt, Full};
+use prost::Message as _;
 use prost_reflect::{DynamicMessage, MethodDescriptor};
 use tokio::sync::watch;
 use tokio::time::Instant;
+use tongguan_api::clearance::v1::{FormLicenceBatchesResponse, LicenceBatch};
 use tongguan_api::common::v1::Problem;
 use tongguan_rpc::{Body, Channel};
 use tonic::{Code, Status};
@@ -176,8 +178,11 @@ impl LedgerState {
         }
 
         // Compare decoded messages, because maps have no order on the wire.
-        let response =
+        let mut response =
             DynamicMessage::decode(method.output(), strip_frame_header(response_frame)).unwrap();
+        if method.name() == "FormLicenceBatches" {
+            keep_only_ids_of_batches(&mut response);
+        }
         let key = (path.to_owned(), id.to_owned());
         let mut answers = self.answers.lock().unwrap();
         match answers.get(&key) {
@@ -192,6 +197,19 @@ impl LedgerState {
             }
         }
     }
+}
+
+/// A repetition shows the batches as they are then, so only their ids must stay the same.
+fn keep_only_ids_of_batches(response: &mut DynamicMessage) {
+    let mut formed: FormLicenceBatchesResponse = response.transcode_to().unwrap();
+    for batch in &mut formed.batches {
+        *batch = LicenceBatch {
+            batch_id: batch.batch_id.clone(),
+            ..LicenceBatch::default()
+        };
+    }
+    response.clear();
+    response.transcode_from(&formed).unwrap();
 }
 
 struct CompleteResponse {

@@ -1,6 +1,8 @@
 //! Accounts through the public API, with each role in a process of its own.
 
+mod policy;
 mod program;
+mod rights;
 
 use std::collections::BTreeMap;
 
@@ -13,6 +15,7 @@ use tongguan_gateway::OperatorAccounts;
 use tongguan_testkit::databases::postgres_url;
 use tongguan_vocabulary::{ClockAndIds, Ids};
 
+use crate::databases::Engine;
 use crate::dossiers::TempFolder;
 use crate::split_suite::SplitSuite;
 use crate::test_server::CALL_TIMEOUT;
@@ -35,21 +38,16 @@ struct Installation {
 }
 
 impl Installation {
-    async fn on_sqlite() -> Self {
+    async fn start(engine: Engine) -> Self {
         let folder = TempFolder::fresh();
-        let urls = Role::ALL.map(|role| (role, folder.sqlite_url(role)));
-        Self::start(folder, urls.into()).await
-    }
-
-    async fn on_postgres() -> Self {
         let mut urls = BTreeMap::new();
         for role in Role::ALL {
-            urls.insert(role, postgres_url().await);
+            let url = match engine {
+                Engine::Sqlite => folder.sqlite_url(role),
+                Engine::Postgres => postgres_url().await,
+            };
+            urls.insert(role, url);
         }
-        Self::start(TempFolder::fresh(), urls).await
-    }
-
-    async fn start(folder: TempFolder, urls: BTreeMap<Role, String>) -> Self {
         let database_url = async |role: Role| urls[&role].clone();
         let mut settings = Settings::in_folder(&folder.0);
         settings.gateway.service.webhook_private_addresses = true;
@@ -212,42 +210,21 @@ fn inspection_body(code: &str) -> Value {
     })
 }
 
-/// Declares a test for SQLite, and one for PostgreSQL.
-macro_rules! on_both_databases {
-    ($($scenario:ident),+ $(,)?) => {$(
-        mod $scenario {
-            use crate::accounts::Installation;
-
-            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn sqlite() {
-                let installation = Installation::on_sqlite().await;
-                Box::pin(super::$scenario(&installation)).await;
-                installation.stop().await;
-            }
-
-            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
-            async fn postgres() {
-                let installation = Installation::on_postgres().await;
-                Box::pin(super::$scenario(&installation)).await;
-                installation.stop().await;
-            }
-        }
-    )+};
+/// Runs a journey on an installation that nobody has set up yet.
+async fn on_new_installation(engine: Engine, journey: impl AsyncFnOnce(&Installation)) {
+    let installation = Installation::start(engine).await;
+    Box::pin(journey(&installation)).await;
+    installation.stop().await;
 }
 
-// After the macro, which they use too.
-mod policy;
-mod rights;
-
-on_both_databases!(
+on_both_databases! { crate::accounts::on_new_installation;
     set_up_link_works_only_once_and_marks_its_tenant_as_having_no_authority,
     guessing_a_password_is_throttled_until_the_window_ends_or_a_reset,
     sessions_end_at_sign_out_password_change_removal_and_expiry,
     administrator_can_grant_and_manage_only_the_roles_it_holds,
     invited_inspector_can_register_an_inspection_body_but_not_take_over_another,
     company_code_is_corrected_only_by_an_administrator_of_the_whole_tenant,
-);
+}
 
 async fn set_up_link_works_only_once_and_marks_its_tenant_as_having_no_authority(
     installation: &Installation,

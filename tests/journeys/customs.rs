@@ -50,10 +50,14 @@ impl Platform {
             .await
     }
 
-    async fn record_deregistration(&self) -> Value {
-        let request = json!({ "date": today(), "document": "ZX-000001" });
-        self.try_post(EXPORTER, &self.case_path(":recordDeregistration"), request)
-            .await
+    /// Returns the problem of the car; null if its deregistration is recorded.
+    async fn report_deregistration(&self) -> Value {
+        let request =
+            json!({ "caseIds": [self.case_id], "date": today(), "document": "ZX-000001" });
+        let mut reported = self
+            .post(EXPORTER, "/v1/cars:batchReportDeregistrations", request)
+            .await;
+        reported["results"][0]["problem"].take()
     }
 
     async fn revoke_after_use(&self, officer: Person) -> Value {
@@ -211,8 +215,8 @@ async fn exit_corrects_a_mistyped_number_and_no_deregistration_comes_before() {
     let platform = start().await;
     platform.clear_under_mistyped_number().await;
 
-    let too_early = platform.record_deregistration().await;
-    assert_eq!(refusal_of(&too_early), "LICENCE_RULE");
+    let too_early = platform.report_deregistration().await;
+    assert_eq!(too_early["reason"], "ERROR_REASON_LICENCE_RULE");
 
     // Neither an exit that is refused nor the exporter's own officer changes the number.
     let tomorrow = json!({ "year": 2026, "month": 3, "day": 3 });
@@ -230,10 +234,8 @@ async fn exit_corrects_a_mistyped_number_and_no_deregistration_comes_before() {
     assert_eq!(exited["state"], "CASE_STATE_EXITED", "{exited}");
     let abroad = platform.verify(EXPORTER, "SIDE_IMPORT").await;
     assert_eq!(abroad["export"]["declarationNumber"], DECLARATION);
-    assert_eq!(
-        platform.record_deregistration().await["state"],
-        "CASE_STATE_DEREGISTERED"
-    );
+    assert_eq!(platform.report_deregistration().await, Value::Null);
+    assert_eq!(platform.case().await["state"], "CASE_STATE_DEREGISTERED");
     platform.stop().await;
 }
 
@@ -292,10 +294,8 @@ async fn authority_revokes_a_forged_certificate_after_its_use_and_the_export_sta
         )
         .await;
     assert_eq!(refusal_of(&second), "VEHICLE_EXPORTED");
-    assert_eq!(
-        platform.record_deregistration().await["state"],
-        "CASE_STATE_DEREGISTERED"
-    );
+    assert_eq!(platform.report_deregistration().await, Value::Null);
+    assert_eq!(platform.case().await["state"], "CASE_STATE_DEREGISTERED");
     platform.stop().await;
 }
 

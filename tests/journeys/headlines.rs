@@ -11,7 +11,7 @@ use tongguan_certificate::Digest;
 use crate::pdf_text::extract_lines;
 use crate::platform::{
     AUTHORITY, CUSTOMS, EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, SCAN,
-    TO_KAZAKHSTAN, refusal_of, sample_car, text, today,
+    TO_KAZAKHSTAN, path_of_formed_batch, refusal_of, sample_car, text, today,
 };
 
 /// Invented, but without the marker of the samples.
@@ -151,12 +151,12 @@ async fn prepare(mut car: Value, configure: fn(&mut Settings)) -> Platform {
 
 /// The exporter applies for the licence, and this officer records it.
 pub(crate) async fn license(platform: &Platform, officer: Person) {
-    let case = platform.case().await;
-    let batch = json!({
-        "commodityCode": case["trip"]["commodityCode"], "destination": "KZ", "declaredQuantity": 1, "caseIds": [platform.case_id],
-    });
-    let batch = platform.post(EXPORTER, "/v1/licenceBatches", batch).await;
-    let batch = format!("/v1/licenceBatches/{}", text(&batch["batchId"]));
+    let cases = json!({ "caseIds": [platform.case_id] });
+    let batch = path_of_formed_batch(
+        &platform
+            .post(EXPORTER, "/v1/licenceBatches:form", cases)
+            .await,
+    );
     platform
         .post(EXPORTER, &format!("{batch}:submit"), json!({}))
         .await;

@@ -1,5 +1,8 @@
 //! Journeys: every sample dossier through the whole process, in process and over sockets, on both databases.
 
+#[macro_use]
+mod databases;
+
 mod accounts;
 mod assumptions;
 mod authority;
@@ -18,7 +21,6 @@ mod facts;
 mod garbage;
 mod headlines;
 mod inspection_upload;
-mod jobs;
 mod judgement;
 mod list_words;
 mod long_errors;

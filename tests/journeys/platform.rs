@@ -122,6 +122,15 @@ pub(crate) fn refusal_of(response: &Value) -> &str {
     text(&response["details"][0]["reason"])
 }
 
+/// The path of the first batch in a response of `FormLicenceBatches`.
+pub(crate) fn path_of_formed_batch(response: &Value) -> String {
+    let id = response["batches"][0]["batchId"].as_str();
+    format!(
+        "/v1/licenceBatches/{}",
+        id.unwrap_or_else(|| panic!("no batch: {response}"))
+    )
+}
+
 /// The findings in a response, each as `KIND SOURCE`.
 pub(crate) fn list_findings(response: &Value) -> Vec<String> {
     let findings = response["carFindings"].as_array().into_iter().flatten();

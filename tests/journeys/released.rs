@@ -19,12 +19,13 @@ use tongguan_certificate::Digest;
 use tongguan_maintenance::SourceConfig;
 use tongguan_runtime::Shutdown;
 use tongguan_storage::sqlx::{AssertSqlSafe, raw_sql};
-use tongguan_storage::{Config, StorageFormat, connect, execute, invariants, migrate};
+use tongguan_storage::{Config, connect, execute, invariants, migrate};
 use tongguan_testkit::databases::postgres_database;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids};
 
 use crate::dossiers::TempFolder;
 use crate::pdf_text::contains_text;
+use crate::platform::path_of_formed_batch;
 use crate::split_suite::set_all_databases;
 use crate::trade::shipments::lines_of;
 use intended_breaks::is_intended_break;
@@ -33,57 +34,11 @@ use intended_breaks::is_intended_break;
 /// compression of a QR text. The release's own QR text is verified instead.
 const DERIVED_FIELDS: [&str; 3] = ["message", "next", "qrText"];
 
-/// A released program.
-#[derive(Clone, Copy)]
-struct Release {
-    /// The name of its archives: its version, or its commit if several releases share a version.
-    name: &'static str,
-    /// The format in which it wrote its records.
-    format: StorageFormat,
-}
-
-const FIRST_RELEASE: Release = Release {
-    name: "91a9dda",
-    format: StorageFormat::Json,
-};
-
-const SECOND_RELEASE: Release = Release {
-    name: "732d9e0",
-    format: StorageFormat::Compact,
-};
-
-const THIRD_RELEASE: Release = Release {
-    name: "481b2513",
-    format: StorageFormat::Compact,
-};
-
-const VERSION_0_3_0: Release = Release {
-    name: "0.3.0",
-    format: StorageFormat::Compact,
-};
-
-const VERSION_0_4_0: Release = Release {
-    name: "0.4.0",
-    format: StorageFormat::Compact,
-};
-
-const VERSION_0_5_0: Release = Release {
-    name: "0.5.0",
-    format: StorageFormat::Compact,
-};
-
-const VERSION_0_6_0: Release = Release {
-    name: "0.6.0",
-    format: StorageFormat::Compact,
-};
-
-const VERSION_0_7_0: Release = Release {
-    name: "0.7.0",
-    format: StorageFormat::Compact,
-};
+/// The name of a release's archives: its version, or its commit if several releases share a version.
+type Release = &'static str;
 
 /// The only release whose writes and routes are replayed.
-const LAST_RELEASE: Release = VERSION_0_7_0;
+const LAST_RELEASE: Release = "0.7.0";
 const ROUTES_OF_LAST_RELEASE: usize = 284;
 
 /// The calls that the release answered.
@@ -134,9 +89,8 @@ struct UpgradedSuite {
 fn unpack_release(release: Release, engine: &str) -> (TempFolder, RecordedCalls) {
     let folder = TempFolder::fresh();
     let archive = format!(
-        "{}/released/{}-{engine}.tar.gz",
-        env!("CARGO_MANIFEST_DIR"),
-        release.name
+        "{}/released/{release}-{engine}.tar.gz",
+        env!("CARGO_MANIFEST_DIR")
     );
     let mut tar = Command::new("tar");
     let tar = tar.args(["-xzf", &archive, "-C"]).arg(&folder.0);
@@ -300,12 +254,9 @@ impl UpgradedSuite {
         let case = self.wait_to_leave(read, &["SUBMITTED", "GATHERING"]).await;
         assert_eq!(case["state"], "CASE_STATE_READY", "{case}");
 
-        let batch = json!({
-            "commodityCode": case["trip"]["commodityCode"], "destination": case["destination"],
-            "declaredQuantity": 1, "caseIds": [case["caseId"]],
-        });
-        let batch = self.post(exporter, "/v1/licenceBatches", batch).await;
-        let batch = format!("/v1/licenceBatches/{}", batch["batchId"].as_str().unwrap());
+        let cases = json!({ "caseIds": [case["caseId"]] });
+        let batch =
+            path_of_formed_batch(&self.post(exporter, "/v1/licenceBatches:form", cases).await);
         self.post(exporter, &format!("{batch}:submit"), json!({}))
             .await;
 
@@ -383,8 +334,7 @@ fn allow_new_decision(case: &mut Value) {
     }
 }
 
-/// Reads everything and certifies a case in the release's format. Then confirms the upgrade, and
-/// does the same in the newest format.
+/// Reads everything that the release stored, and certifies two cases that it left unfinished.
 async fn assert_release_data_works(release: Release, settings: Settings, mut calls: RecordedCalls) {
     for read in &mut calls.reads {
         if read.answer["state"] == "CASE_STATE_READY" {
@@ -392,49 +342,47 @@ async fn assert_release_data_works(release: Release, settings: Settings, mut cal
         }
     }
 
-    for (state, format) in [("READY", release.format), ("DRAFT", StorageFormat::Compact)] {
-        let mut databases = Vec::new();
-        for role in Role::ALL {
-            let database = connect(&settings.database(role)).await.unwrap();
-            migrate(&database, &Settings::default().service(role).migrations())
-                .await
-                .unwrap();
-            if format != release.format {
-                StorageFormat::switch_to_newest(&database).await.unwrap();
-            }
-            assert_eq!(StorageFormat::read_from(&database).await.unwrap(), format);
-            databases.push((role, database));
-        }
-
-        let upgraded = UpgradedSuite::start(settings.clone()).await;
-        let state = format!("CASE_STATE_{state}");
-        let unfinished = calls
-            .reads
-            .iter()
-            .position(|read| read.answer["state"] == state);
-        let unfinished = calls.reads.remove(unfinished.unwrap());
-
-        let mut differences = upgraded.replay_calls(&calls.reads).await;
-        if release.name == LAST_RELEASE.name {
-            differences.extend(upgraded.replay_calls(&calls.writes).await);
-        }
-        differences.extend(upgraded.replay_calls(&calls.access).await);
-        assert!(differences.is_empty(), "{}", differences.join("\n"));
-
-        upgraded.certify_case(&unfinished).await;
-        let certified = calls
-            .reads
-            .iter()
-            .find(|read| read.answer["qrText"].is_string())
+    let mut databases = Vec::new();
+    for role in Role::ALL {
+        let database = connect(&settings.database(role)).await.unwrap();
+        migrate(&database, &Settings::default().service(role).migrations())
+            .await
             .unwrap();
-        upgraded
-            .assert_valid(&certified.caller, &certified.answer)
-            .await;
+        databases.push((role, database));
+    }
+    let upgraded = UpgradedSuite::start(settings.clone()).await;
 
-        upgraded.stop().await;
-        for (role, database) in databases {
-            assert_eq!(invariants::check(&database).await.unwrap(), [], "{role}");
-        }
+    // The ready case is decided again under today's rules, whose reasons may be others.
+    let find_case = |reads: &[Call], state: &str| {
+        let has_state = |read: &Call| read.answer["state"] == state;
+        reads.iter().position(has_state).unwrap()
+    };
+    let ready = calls
+        .reads
+        .remove(find_case(&calls.reads, "CASE_STATE_READY"));
+    let draft = &calls.reads[find_case(&calls.reads, "CASE_STATE_DRAFT")];
+
+    let mut differences = upgraded.replay_calls(&calls.reads).await;
+    if release == LAST_RELEASE {
+        differences.extend(upgraded.replay_calls(&calls.writes).await);
+    }
+    differences.extend(upgraded.replay_calls(&calls.access).await);
+    assert!(differences.is_empty(), "{}", differences.join("\n"));
+
+    upgraded.certify_case(&ready).await;
+    upgraded.certify_case(draft).await;
+    let certified = calls
+        .reads
+        .iter()
+        .find(|read| read.answer["qrText"].is_string())
+        .unwrap();
+    upgraded
+        .assert_valid(&certified.caller, &certified.answer)
+        .await;
+
+    upgraded.stop().await;
+    for (role, database) in databases {
+        assert_eq!(invariants::check(&database).await.unwrap(), [], "{role}");
     }
 
     if !calls.orders.is_empty() {
@@ -532,7 +480,7 @@ async fn every_rest_route_answers_with_the_status_and_reason_of_the_last_release
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn invoice_of_version_0_3_0_keeps_its_number_and_content_after_a_change() {
-    let (folder, calls) = unpack_release(VERSION_0_3_0, "sqlite");
+    let (folder, calls) = unpack_release("0.3.0", "sqlite");
     let printed = calls
         .writes
         .iter()
@@ -570,7 +518,7 @@ async fn invoice_of_version_0_3_0_keeps_its_number_and_content_after_a_change() 
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_invoice_revision_of_version_0_4_0_keeps_its_total() {
-    let (folder, calls) = unpack_release(VERSION_0_4_0, "sqlite");
+    let (folder, calls) = unpack_release("0.4.0", "sqlite");
     let downloads: Vec<_> = calls
         .reads
         .iter()
@@ -594,27 +542,34 @@ async fn each_invoice_revision_of_version_0_4_0_keeps_its_total() {
 
 /// Defines the tests of one release.
 macro_rules! release_tests {
-    ($module:ident, $release:ident) => {
+    ($module:ident, $release:literal) => {
         mod $module {
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             async fn sqlite_data_of_an_earlier_release_is_readable_and_its_cases_get_certified() {
-                super::assert_sqlite_data_works(super::$release).await;
+                super::assert_sqlite_data_works($release).await;
             }
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
             async fn postgres_dump_of_an_earlier_release_is_readable_and_its_cases_get_certified() {
-                super::assert_postgres_dump_works(super::$release).await;
+                super::assert_postgres_dump_works($release).await;
             }
         }
     };
 }
 
-release_tests!(commit_91a9dda, FIRST_RELEASE);
-release_tests!(commit_732d9e0, SECOND_RELEASE);
-release_tests!(commit_481b2513, THIRD_RELEASE);
-release_tests!(version_0_3_0, VERSION_0_3_0);
-release_tests!(version_0_4_0, VERSION_0_4_0);
-release_tests!(version_0_5_0, VERSION_0_5_0);
-release_tests!(version_0_6_0, VERSION_0_6_0);
-release_tests!(version_0_7_0, VERSION_0_7_0);
+/// No release with an archive wrote this format. So the last program that could write it was run
+/// on databases that allowed no newer one.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn data_in_the_storage_format_packed_is_readable_and_its_cases_get_certified() {
+    assert_sqlite_data_works("packed").await;
+}
+
+release_tests!(commit_91a9dda, "91a9dda");
+release_tests!(commit_732d9e0, "732d9e0");
+release_tests!(commit_481b2513, "481b2513");
+release_tests!(version_0_3_0, "0.3.0");
+release_tests!(version_0_4_0, "0.4.0");
+release_tests!(version_0_5_0, "0.5.0");
+release_tests!(version_0_6_0, "0.6.0");
+release_tests!(version_0_7_0, "0.7.0");

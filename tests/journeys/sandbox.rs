@@ -321,15 +321,19 @@ async fn manufacturers_letter_is_not_needed_more_than_180_days_after_registratio
 async fn simulated_authority_grants_an_export_licence_for_a_submitted_batch_of_cars() {
     let sandbox = Sandbox::ready_a_day_later().await;
     let mut client = sandbox.clearance();
-    let create = clearance::CreateLicenceBatchRequest {
-        commodity_code: sandbox.dossier.trip.clone().unwrap().commodity_code,
-        destination: sandbox.dossier.destination.clone(),
-        declared_quantity: 1,
+    let form = clearance::FormLicenceBatchesRequest {
         case_ids: vec![sandbox.case_id.clone()],
         ..Default::default()
     };
-    let batch = client.create_licence_batch(sandbox.request_as(Role::Exporter, create));
-    let batch_id = batch.await.unwrap().into_inner().batch_id;
+    let mut trade = ExportTradeClient::new(sandbox.channel("tongguan.clearance.v1.ExportTrade"));
+    let formed = trade.form_licence_batches(sandbox.request_as(Role::Exporter, form));
+    let batch_id = formed
+        .await
+        .unwrap()
+        .into_inner()
+        .batches
+        .remove(0)
+        .batch_id;
     let submit = clearance::SubmitLicenceBatchRequest {
         batch_id: batch_id.clone(),
         ..Default::default()

@@ -1,64 +1,5 @@
 //! An exporter and its inspection body take cars from the registration to the deregistration, by the API alone.
 
-mod office;
-
-use reqwest::Method;
-use serde_json::{Value, json};
-use tongguan::Settings;
-use tongguan_access::Role;
-use tongguan_testkit::databases::postgres_url;
-
-use crate::dossiers::TempFolder;
-use crate::split_suite::set_all_databases;
-use office::{
-    CLERK, EXPORTER, INSPECTOR, Office, Party, blocking_requirements, electric_car, petrol_car,
-    refusal_of, task, text, today, vin_of, young_car,
-};
-
-const RIVAL: Party = (Role::Exporter, "91310000MA1FL0AB1X");
-const OTHER_INSPECTOR: Party = (Role::InspectionBody, "91310000MA1FL0AB1X");
-
-/// Runs each test with the settings of a company's own installation, on SQLite and on PostgreSQL.
-///
-/// CI has no time for all of them on PostgreSQL. A test that sends SQL that no other test sends
-/// there belongs under `postgres_in_each_run`. The stage `trade` runs the others on PostgreSQL.
-macro_rules! on_own_installation {
-    (
-        $(postgres_in_each_run: $($each_run:ident),+;)?
-        $(postgres_before_release: $($before_release:ident),+;)?
-    ) => {
-        mod sqlite {
-            $($(on_own_installation!(@sqlite $each_run);)+)?
-            $($(on_own_installation!(@sqlite $before_release);)+)?
-        }
-        $(mod postgres {
-            $(on_own_installation!(@postgres $each_run);)+
-        })?
-        $(mod postgres_before_release {
-            $(on_own_installation!(@postgres $before_release);)+
-        })?
-    };
-    (@sqlite $name:ident) => {
-        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-        async fn $name() {
-            let folder = super::TempFolder::fresh();
-            Box::pin(super::$name(super::own_installation(&folder))).await;
-            folder.remove();
-        }
-    };
-    (@postgres $name:ident) => {
-        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-        #[ignore = "needs a PostgreSQL cluster: tests/run postgres trade starts one"]
-        async fn $name() {
-            let folder = super::TempFolder::fresh();
-            let settings = super::own_installation_on_postgres(&folder).await;
-            Box::pin(super::$name(settings)).await;
-            folder.remove();
-        }
-    };
-}
-
-// After the macro, which it uses too.
 mod advice;
 mod amendments;
 mod changed_sales;
@@ -73,6 +14,7 @@ mod invoices;
 mod issued;
 mod many_cars;
 mod new_rules;
+mod office;
 mod outage;
 mod packing_lists;
 mod pages;
@@ -98,13 +40,26 @@ mod walk;
 mod wrong_clock;
 mod yard;
 
-on_own_installation! {
-    postgres_in_each_run:
-        lists_are_searched_paged_and_private,
-        stolen_car_is_shown_suspended_and_cannot_be_reported_as_exited,
-        buyer_link_opens_until_it_expires_or_is_withdrawn;
-    postgres_before_release:
-        honest_cars_go_the_whole_way_without_an_officer;
+use reqwest::Method;
+use serde_json::{Value, json};
+use tongguan::Settings;
+use tongguan_access::Role;
+
+use crate::databases::Engine;
+use crate::dossiers::TempFolder;
+use office::{
+    CLERK, EXPORTER, INSPECTOR, Office, Party, blocking_requirements, electric_car, petrol_car,
+    refusal_of, task, text, today, vin_of, young_car,
+};
+
+const RIVAL: Party = (Role::Exporter, "91310000MA1FL0AB1X");
+const OTHER_INSPECTOR: Party = (Role::InspectionBody, "91310000MA1FL0AB1X");
+
+on_both_databases! { crate::trade::on_own_installation;
+    lists_are_searched_paged_and_private,
+    stolen_car_is_shown_suspended_and_cannot_be_reported_as_exited,
+    buyer_link_opens_until_it_expires_or_is_withdrawn,
+    honest_cars_go_the_whole_way_without_an_officer,
 }
 
 fn own_installation(folder: &TempFolder) -> Settings {
@@ -113,10 +68,14 @@ fn own_installation(folder: &TempFolder) -> Settings {
     settings
 }
 
-async fn own_installation_on_postgres(folder: &TempFolder) -> Settings {
-    let mut settings = own_installation(folder);
-    set_all_databases(&mut settings, async |_| postgres_url().await).await;
-    settings
+/// Runs a journey with the settings of a company's own installation.
+async fn on_own_installation(engine: Engine, journey: impl AsyncFnOnce(Settings)) {
+    let folder = TempFolder::fresh();
+    let mut settings = own_installation(&folder);
+    engine.configure(&mut settings).await;
+
+    Box::pin(journey(settings)).await;
+    folder.remove();
 }
 
 fn count_of(list: &Value, stage: &str) -> u64 {

@@ -15,7 +15,7 @@ fn good_car(side: Side) -> Value {
         "side": side.as_str_name(),
         "recordJson": "{}",
         "headline": { "kind": "KIND_RECORDED_BY_AUTHORITY" },
-        "comparisons": [{ "field": "vin", "agrees": true, "result": "RESULT_AGREES" }],
+        "comparisons": [{ "field": "vin", "result": "RESULT_AGREES" }],
     });
     if side == Side::Import {
         car["verdict"] = json!("VERDICT_EXPORTED");
@@ -123,7 +123,7 @@ fn notes_and_doubts_name_the_call_that_takes_the_car_on() {
 
 #[test]
 fn other_facts_decide_alike_on_both_sides() {
-    let compared = |field: &str, result: &str| json!([{ "field": field, "result": result, "agrees": result == "RESULT_AGREES" }]);
+    let compared = |field: &str, result: &str| json!([{ "field": field, "result": result }]);
     let other_vin = compared("vin", "RESULT_DIFFERS");
     let table = [
         (

@@ -127,7 +127,6 @@ pub fn encode_comparisons(compared: &[Comparison]) -> Vec<pb::Comparison> {
         .iter()
         .map(|comparison| pb::Comparison {
             field: comparison.field.to_owned(),
-            agrees: comparison.result == MatchResult::Agrees,
             certificate: comparison.certificate.clone(),
             seen: comparison.seen.clone(),
             result: encode_result(comparison.result).into(),
@@ -135,20 +134,18 @@ pub fn encode_comparisons(compared: &[Comparison]) -> Vec<pb::Comparison> {
         .collect()
 }
 
-/// Whether the compared values are those of the certified car. The first releases sent only `agrees`.
+/// Whether the compared values are those of the certified car.
 pub fn identify_car(comparisons: &[pb::Comparison]) -> pb::CarIdentity {
-    let needs_person =
-        |comparison: &pb::Comparison| comparison.result() == pb::comparison::Result::PersonCompares;
+    use pb::comparison::Result::{Agrees, PersonCompares};
+
+    let results = || comparisons.iter().map(pb::Comparison::result);
     let has_vin = comparisons
         .iter()
         .any(|comparison| comparison.field == "vin");
 
-    if comparisons
-        .iter()
-        .any(|comparison| !comparison.agrees && !needs_person(comparison))
-    {
+    if results().any(|result| !matches!(result, Agrees | PersonCompares)) {
         pb::CarIdentity::Other
-    } else if has_vin && !comparisons.iter().any(needs_person) {
+    } else if has_vin && results().all(|result| result == Agrees) {
         pb::CarIdentity::Same
     } else {
         pb::CarIdentity::Unconfirmed

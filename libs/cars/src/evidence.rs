@@ -16,7 +16,7 @@ pub use repair_records::{
     PRINTOUT_PARTY, build_history_request, convert_history, convert_history_without,
     downsample_odometer_readings, has_configured_source, to_reading_source,
 };
-pub use reports::{convert_inspection, convert_inspection_history, is_unanswered};
+pub use reports::{convert_inspection, convert_inspection_history};
 pub use vehicle::{
     convert_alerts, convert_export_bans, convert_vehicle, decode_doubt, decode_history,
     encode_doubt, encode_history,

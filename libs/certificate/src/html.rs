@@ -11,7 +11,7 @@ use tongguan_language::{message, text};
 use crate::certificate::Certificate;
 use crate::error::{Error, Result, Violation};
 use crate::print_content::{self, PrintedHeadline, bilingual};
-use crate::print_details::{Photograph, PrintDetails, ReaderDetails};
+use crate::print_details::{Photograph, PrintDetails};
 use crate::qr;
 use crate::record::Record;
 use crate::values::Digest;
@@ -51,30 +51,12 @@ impl Photograph<'_> {
 }
 
 impl Certificate {
-    /// The HTML page, with the data that the issuer prints beside the record.
+    /// The HTML page, with the data that the issuer prints beside the record. It leads with English
+    /// for every reader, because it also has the summaries in six languages.
     pub fn to_html(&self, details: &PrintDetails<'_>) -> Result<String> {
-        self.to_html_with_exporter(details, "")
-    }
-
-    /// Like [`Self::to_html`], with the name of the exporter, of whom the record has only the code.
-    pub fn to_html_with_exporter(
-        &self,
-        details: &PrintDetails<'_>,
-        exporter_name: &str,
-    ) -> Result<String> {
-        self.to_html_for_reader(details, &ReaderDetails::of_exporter(exporter_name))
-    }
-
-    /// Like [`Self::to_html`], with the exporter's names. The page leads with English for every
-    /// reader, because it also has the summaries in six languages.
-    pub fn to_html_for_reader(
-        &self,
-        details: &PrintDetails<'_>,
-        reader: &ReaderDetails,
-    ) -> Result<String> {
-        let reader = &ReaderDetails {
+        let details = &PrintDetails {
             russian: None,
-            ..reader.clone()
+            ..details.clone()
         };
         let record = self.record();
 
@@ -116,21 +98,17 @@ impl Certificate {
                 &print_content::decision_fields(English, record, details)
             ),
             sources = render_sources(&print_content::source_rows(details)),
-            conditions =
-                render_conditions(&print_content::condition_lines(record, details, reader)),
+            conditions = render_conditions(&print_content::condition_lines(record, details)),
             car = render_fields("car", &print_content::car_fields(English, record, details)),
             second = render_verification_link(details.verification_url(record.id))?,
             code = qr::to_svg(&qr_text)?,
             scan = bilingual(English, message!("certificate-scan-caption")),
-            papers = render_fields(
-                "papers",
-                &print_content::issuance_fields(record, details, reader)
-            ),
+            papers = render_fields("papers", &print_content::issuance_fields(record, details)),
         );
         write_summaries(&mut page, record, details);
         page.push_str("</section>\n");
 
-        if print_content::has_unsigned_data(details) || reader.names_exporter() {
+        if print_content::has_unsigned_data(details) {
             let footnote = bilingual(English, message!("certificate-unsigned-footnote"));
             // Writing to a String cannot fail.
             let _ = writeln!(page, "<p class=\"beside\">{footnote}</p>");

@@ -40,7 +40,7 @@ pub use certificate::{Certificate, MAX_COSE};
 pub use cose::{MessageKind, ToBeSigned};
 pub use error::{Error, Result, Violation, Violations};
 pub use log::{Checkpoint, LogProof, NoteKey, NoteKeyKind, SignedCheckpoint, Tree, Witness};
-pub use print_details::{Condition, Photograph, PrintDetails, ReaderDetails, RussianDetails};
+pub use print_details::{Condition, Photograph, PrintDetails, RussianDetails};
 pub use record::{
     Compared, Decision, Evidence, EvidenceKind, Outcome, PackRef, Record, StatusRef, Vehicle,
 };

@@ -13,7 +13,7 @@ use tongguan_language::{Language, message, text};
 use crate::certificate::Certificate;
 use crate::error::{Error, Result};
 use crate::print_content::{self, bilingual};
-use crate::print_details::{PrintDetails, ReaderDetails};
+use crate::print_details::PrintDetails;
 use crate::qr::QrMatrix;
 use crate::record::Record;
 use layout::{PAGE_HEIGHT, PAGE_WIDTH, PageWriter};
@@ -34,27 +34,9 @@ const FIRST_FREE_ID: Ref = Ref::new(6);
 impl Certificate {
     /// The PDF, with the data that the issuer prints beside the record. The same content gives the same bytes.
     pub fn to_pdf(&self, details: &PrintDetails<'_>) -> Result<Vec<u8>> {
-        self.to_pdf_with_exporter(details, "")
-    }
-
-    /// Like [`Self::to_pdf`], with the name of the exporter, of whom the record has only the code.
-    pub fn to_pdf_with_exporter(
-        &self,
-        details: &PrintDetails<'_>,
-        exporter_name: &str,
-    ) -> Result<Vec<u8>> {
-        self.to_pdf_for_reader(details, &ReaderDetails::of_exporter(exporter_name))
-    }
-
-    /// Like [`Self::to_pdf`], with the exporter's names and the language of the first page.
-    pub fn to_pdf_for_reader(
-        &self,
-        details: &PrintDetails<'_>,
-        reader: &ReaderDetails,
-    ) -> Result<Vec<u8>> {
         let text = self.to_qr_text()?;
         let mut font = Fonts::default();
-        let pages = draw_pages(self, details, reader, &mut font);
+        let pages = draw_pages(self, details, &mut font);
         let address = details.verification_url(self.record().id);
         assemble_pdf(self, &text, address.as_deref(), &font, &pages)
     }
@@ -64,18 +46,17 @@ impl Certificate {
 fn draw_pages(
     certificate: &Certificate,
     details: &PrintDetails<'_>,
-    reader: &ReaderDetails,
     font: &mut Fonts,
 ) -> Vec<Vec<u8>> {
     let record = certificate.record();
-    let mut page = PageWriter::new(font, reader.lead_language());
+    let mut page = PageWriter::new(font, details.lead_language());
 
-    draw_first_page(&mut page, record, details, reader);
+    draw_first_page(&mut page, record, details);
     page.start_page();
     page.lead = Language::English;
     draw_head(&mut page, record, details);
     // No reader of the second page may miss a warning.
-    if reader.lead_language() != Language::English {
+    if details.lead_language() != Language::English {
         page.draw_warnings(&print_content::caution_lines(Language::English, details));
     }
     draw_sources_and_summaries(&mut page, record, details);
@@ -98,12 +79,7 @@ fn draw_head(page: &mut PageWriter<'_>, record: &Record, details: &PrintDetails<
     page.draw_headline(&headline);
 }
 
-fn draw_first_page(
-    page: &mut PageWriter<'_>,
-    record: &Record,
-    details: &PrintDetails<'_>,
-    reader: &ReaderDetails,
-) {
+fn draw_first_page(page: &mut PageWriter<'_>, record: &Record, details: &PrintDetails<'_>) {
     let lead = page.lead;
     draw_head(page, record, details);
     page.draw_warnings(&print_content::caution_lines(lead, details));
@@ -116,11 +92,11 @@ fn draw_first_page(
     );
 
     page.draw_question(message!("certificate-question-who"));
-    page.draw_field_row(&print_content::issuance_fields(record, details, reader));
+    page.draw_field_row(&print_content::issuance_fields(record, details));
 
     page.draw_question(message!("certificate-question-action"));
     page.draw_paragraph(&print_content::action_line(lead, record, details));
-    let conditions = print_content::condition_lines(record, details, reader);
+    let conditions = print_content::condition_lines(record, details);
     if !conditions.is_empty() {
         page.draw_conditions(
             &bilingual(lead, message!("certificate-conditions-heading")),
@@ -128,7 +104,7 @@ fn draw_first_page(
         );
     }
 
-    if print_content::has_unsigned_data(details) || reader.names_exporter() {
+    if print_content::has_unsigned_data(details) {
         page.draw_paragraph(&bilingual(lead, message!("certificate-unsigned-footnote")));
     }
 }
@@ -294,18 +270,16 @@ mod tests {
             }],
             last_day_set_by: ("the export licence", "出口许可证"),
             odometer_km: Some(22_120),
-            ..PrintDetails::default()
-        };
-        let reader = ReaderDetails {
             exporter_name: "丝途汽车".to_owned(),
             exporter_latin_name: "Situ Auto".to_owned(),
             russian: Some(crate::RussianDetails {
                 conditions: vec!["Нужен паспорт.".to_owned()],
                 last_day_set_by: "экспортная лицензия".to_owned(),
             }),
+            ..PrintDetails::default()
         };
 
-        let lines = extract_lines(&certificate.to_pdf_for_reader(&details, &reader).unwrap());
+        let lines = extract_lines(&certificate.to_pdf(&details).unwrap());
 
         let second_page = lines
             .iter()
@@ -343,7 +317,7 @@ mod tests {
         let record = certificate.record();
         let fields = [
             print_content::decision_fields(Language::English, record, &details),
-            print_content::issuance_fields(record, &details, &ReaderDetails::default()),
+            print_content::issuance_fields(record, &details),
         ];
         for (label, value) in fields.iter().flatten() {
             assert!(lines.contains(value), "{label}: {value}");
@@ -353,12 +327,12 @@ mod tests {
     #[test]
     fn paper_has_the_decision_and_then_the_questions_of_the_verification_page() {
         let certificate = sample_certificate(|_| {});
+        let details = PrintDetails {
+            exporter_name: "远行汽车".to_owned(),
+            ..PrintDetails::default()
+        };
 
-        let lines = extract_lines(
-            &certificate
-                .to_pdf_with_exporter(&PrintDetails::default(), "远行汽车")
-                .unwrap(),
-        );
+        let lines = extract_lines(&certificate.to_pdf(&details).unwrap());
 
         let text = lines.concat();
         let parts = [
@@ -385,7 +359,7 @@ mod tests {
                 conditions: vec![condition; count],
                 ..PrintDetails::default()
             };
-            for page in draw_pages(&certificate, &details, &ReaderDetails::default(), &mut font) {
+            for page in draw_pages(&certificate, &details, &mut font) {
                 let page = String::from_utf8_lossy(&page);
                 let placed = page.lines().filter_map(|line| line.strip_suffix(" Tm"));
                 let heights = placed.map(|matrix: &str| -> f32 {
@@ -404,12 +378,7 @@ mod tests {
         for vector in vectors["certificates"].as_array().unwrap() {
             let certificate = Certificate::from_qr_text(vector["qr"].as_str().unwrap()).unwrap();
             let mut font = Fonts::default();
-            let content = draw_pages(
-                &certificate,
-                &PrintDetails::default(),
-                &ReaderDetails::default(),
-                &mut font,
-            );
+            let content = draw_pages(&certificate, &PrintDetails::default(), &mut font);
             assert_eq!(content.len(), 2);
             let first_page = String::from_utf8_lossy(&content[0]);
             let sizes = first_page

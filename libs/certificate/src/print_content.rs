@@ -14,7 +14,7 @@ use tongguan_vocabulary::day_in_china;
 
 use crate::car::make_in_two_scripts;
 use crate::car::names::find_russian_colour;
-use crate::print_details::{PrintDetails, ReaderDetails, last_day_to_leave_china};
+use crate::print_details::{PrintDetails, last_day_to_leave_china};
 use crate::record::{Outcome, Record};
 use crate::sources::Level;
 
@@ -137,19 +137,15 @@ pub(crate) fn decision_fields(
 
 /// Returns the decision's conditions for printing, one bilingual line each. If the decision is conditional but the issuer
 /// supplied no conditions, returns one line that says so.
-pub(crate) fn condition_lines(
-    record: &Record,
-    details: &PrintDetails<'_>,
-    reader: &ReaderDetails,
-) -> Vec<String> {
+pub(crate) fn condition_lines(record: &Record, details: &PrintDetails<'_>) -> Vec<String> {
     if details.conditions.is_empty() && record.decision.outcome == Outcome::Conditional {
         return vec![bilingual(
-            reader.lead_language(),
+            details.lead_language(),
             message!("certificate-conditions-not-printed"),
         )];
     }
 
-    let mut in_russian = reader
+    let mut in_russian = details
         .russian
         .iter()
         .flat_map(|russian| &russian.conditions);
@@ -327,21 +323,17 @@ pub(crate) fn car_fields(
 }
 
 /// The exporter, the licence, the issuer and the contact.
-pub(crate) fn issuance_fields(
-    record: &Record,
-    details: &PrintDetails<'_>,
-    reader: &ReaderDetails,
-) -> Vec<LabelledValue> {
-    let lead = reader.lead_language();
+pub(crate) fn issuance_fields(record: &Record, details: &PrintDetails<'_>) -> Vec<LabelledValue> {
+    let lead = details.lead_language();
     let contact = details.contact.trim();
     let (english, chinese) = details.last_day_set_by;
-    let russian = reader
+    let russian = details
         .russian
         .as_ref()
         .map(|russian| russian.last_day_set_by.as_str());
     let leading = russian.filter(|text| !text.is_empty()).unwrap_or(english);
     let last_day_set_by = (!english.is_empty()).then(|| join_languages(leading, chinese));
-    let names: Vec<String> = [&reader.exporter_latin_name, &reader.exporter_name]
+    let names: Vec<String> = [&details.exporter_latin_name, &details.exporter_name]
         .into_iter()
         .filter(|name| !name.is_empty())
         .map(|name| quote(name, English))
@@ -394,7 +386,8 @@ pub(crate) fn action_line(lead: Language, record: &Record, details: &PrintDetail
 
 /// True if the paper has data that the record does not contain.
 pub(crate) fn has_unsigned_data(details: &PrintDetails<'_>) -> bool {
-    !details.conditions.is_empty()
+    details.names_exporter()
+        || !details.conditions.is_empty()
         || details.headline.is_some()
         || details.sources.is_some()
         || !details.findings.is_empty()

@@ -31,12 +31,6 @@ pub struct PrintDetails<'a> {
     pub sources: Option<Sources>,
     /// The findings about the car on the day of printing.
     pub findings: Vec<CarFinding>,
-}
-
-/// Further unsigned data, which fits the paper to its reader abroad. Start from `default()`.
-#[derive(Debug, Clone, Default)]
-#[non_exhaustive]
-pub struct ReaderDetails {
     /// The registered name of the exporter, of whom the record has only the code.
     pub exporter_name: String,
     /// The same name in Latin letters.
@@ -47,34 +41,11 @@ pub struct ReaderDetails {
 
 /// The Russian of the texts in [`PrintDetails`]. English stands in for a missing one.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct RussianDetails {
     /// The conditions, in the same order.
     pub conditions: Vec<String>,
     /// The limit that sets the last day.
     pub last_day_set_by: String,
-}
-
-impl ReaderDetails {
-    pub(crate) fn of_exporter(name: &str) -> Self {
-        Self {
-            exporter_name: name.to_owned(),
-            ..Self::default()
-        }
-    }
-
-    /// The language that stands before the Chinese.
-    pub(crate) fn lead_language(&self) -> Language {
-        if self.russian.is_some() {
-            Language::Russian
-        } else {
-            Language::English
-        }
-    }
-
-    pub(crate) fn names_exporter(&self) -> bool {
-        !self.exporter_name.is_empty() || !self.exporter_latin_name.is_empty()
-    }
 }
 
 /// A photograph for the page.
@@ -94,6 +65,19 @@ pub struct Condition {
 }
 
 impl PrintDetails<'_> {
+    /// The language that stands before the Chinese.
+    pub(crate) fn lead_language(&self) -> Language {
+        if self.russian.is_some() {
+            Language::Russian
+        } else {
+            Language::English
+        }
+    }
+
+    pub(crate) fn names_exporter(&self) -> bool {
+        !self.exporter_name.is_empty() || !self.exporter_latin_name.is_empty()
+    }
+
     pub(crate) fn headline_kind(&self, record: &Record) -> HeadlineKind {
         let without_issuer = HeadlineKind::without_issuer(record.simulated);
         self.headline

@@ -7,6 +7,7 @@ use quick_xml::events::{BytesStart, Event};
 use rust_decimal::Decimal;
 use time::Date;
 use time::macros::format_description;
+use tongguan_text::{Charset, decode};
 
 use crate::money::Currency;
 use crate::rates::{MAIN_CURRENCIES, RateTable};
@@ -156,11 +157,10 @@ struct RateRecord {
 }
 
 impl RateTable {
-    /// Returns a bank's file without the rates of these currencies. Names that are not in UTF-8 do not survive.
+    /// Returns a bank's file in UTF-8, without the rates of these currencies.
     pub fn remove_from_bank_file(bytes: &[u8], currencies: &[Currency]) -> Option<Vec<u8>> {
-        let text = String::from_utf8_lossy(bytes);
-        let text = text.trim_start_matches('\u{feff}');
-        let (layout, records) = read_rate_records(text)?;
+        let text = decode(bytes, Charset::Unknown).text;
+        let (layout, records) = read_rate_records(&text)?;
 
         let mut remaining = String::new();
         let mut start = 0;
@@ -182,8 +182,7 @@ impl RateTable {
             return Err(BankFileError::TooLong);
         }
 
-        // The Russian file is in windows-1251, but only names of currencies, which are not read, lie outside ASCII.
-        let text = String::from_utf8_lossy(bytes);
+        let text = decode(bytes, Charset::Unknown).text;
         let (layout, records) = read_rate_records(&text).ok_or(BankFileError::UnknownFormat)?;
 
         let mut day = None;

@@ -2,10 +2,8 @@
 //!
 //! multer reads only small letters and UTF-8 there. Programs also send capitals, GBK, and `filename*` (RFC 8187).
 
-use std::borrow::Cow;
-
-use encoding_rs::{Encoding, GB18030, UTF_8};
 use percent_encoding::percent_decode_str;
+use tongguan_text::{Charset, Encoding, decode};
 
 /// The names of one part of a form.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -20,7 +18,7 @@ impl FormPart {
     /// Reads the value of a `Content-Disposition` header.
     pub fn from_content_disposition(header: &[u8]) -> Self {
         // Decoded first, because the second byte of a GBK character can be a backslash.
-        let header = decode_utf8_or_gbk(header);
+        let header = decode(header, Charset::FromChina).text;
 
         let mut part = Self::default();
         let mut rest = header.as_ref();
@@ -39,12 +37,6 @@ impl FormPart {
         }
         part
     }
-}
-
-fn decode_utf8_or_gbk(bytes: &[u8]) -> Cow<'_, str> {
-    UTF_8
-        .decode_without_bom_handling_and_without_replacement(bytes)
-        .unwrap_or_else(|| GB18030.decode_without_bom_handling(bytes).0)
 }
 
 /// Returns the value at the start of a text, without its quotes, and the text after it.
@@ -71,10 +63,9 @@ fn decode_extended_value(value: &str) -> String {
     };
 
     let bytes: Vec<u8> = percent_decode_str(encoded).collect();
-    match Encoding::for_label(charset.as_bytes()) {
-        Some(encoding) => encoding.decode_without_bom_handling(&bytes).0.into_owned(),
-        None => decode_utf8_or_gbk(&bytes).into_owned(),
-    }
+    let charset =
+        Encoding::for_label(charset.as_bytes()).map_or(Charset::FromChina, Charset::Stated);
+    decode(&bytes, charset).text.into_owned()
 }
 
 #[cfg(test)]

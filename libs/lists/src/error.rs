@@ -109,6 +109,18 @@ pub enum ListError {
         /// Settings that would name the columns.
         proposals: Vec<ProposedSetting>,
     },
+    /// Headings that are not recognised in the encoding that was guessed.
+    #[error("{}", text!(*language, "lists-refused-garbled", name = *encoding, cells = found.join(", ")) + &describe_proposals(*language, proposals))]
+    Garbled {
+        /// The caller's language.
+        language: Language,
+        /// Name of the encoding.
+        encoding: &'static str,
+        /// The headings as they read in it.
+        found: Vec<String>,
+        /// Settings that would name the columns.
+        proposals: Vec<ProposedSetting>,
+    },
     /// Settings of the caller that do not fit the file.
     #[error("{}", problems.join("; "))]
     Options {
@@ -167,9 +179,9 @@ impl ListError {
     /// Settings with which the file may be read.
     pub fn proposals(&self) -> Vec<ProposedSetting> {
         match self {
-            Self::Headings { proposals, .. } | Self::NoHeadings { proposals, .. } => {
-                proposals.clone()
-            }
+            Self::Headings { proposals, .. }
+            | Self::NoHeadings { proposals, .. }
+            | Self::Garbled { proposals, .. } => proposals.clone(),
             Self::TwoColumns {
                 language, second, ..
             } => vec![ProposedSetting::ignore_column(second, *language)],

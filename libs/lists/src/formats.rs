@@ -1,5 +1,6 @@
 //! The first stage: from bytes to records of cells. It knows no car.
 
+pub(crate) mod encoding;
 pub(crate) mod file_format;
 pub(crate) mod flatten;
 pub(crate) mod input;

@@ -89,12 +89,7 @@ impl LoadBalancingClient {
         let host = uri.host()?.trim_matches(['[', ']']).to_owned();
         let is_plaintext = match uri.scheme_str()? {
             "http" => true,
-            "grpc" => {
-                host == "localhost"
-                    || host
-                        .parse()
-                        .is_ok_and(|address: std::net::IpAddr| address.is_loopback())
-            }
+            "grpc" => tongguan_vocabulary::is_loopback_host(&host),
             "https" => false,
             // tonic would connect without encryption, even to `grpcs`.
             _ => return None,

@@ -158,7 +158,7 @@ impl Replica {
             }
             Err(status) if is_connect_failure(&status) => Some(ReplicaHealth::Closed),
             Err(status) if status.source().is_some() => None,
-            // A refusal is an answer too: a replica of 0.3.0 has no health service on this port.
+            // A refusal is an answer too, such as that of a proxy without the health service.
             Ok(_) | Err(_) => Some(ReplicaHealth::Serving),
         }
     }

@@ -1,6 +1,5 @@
 //! Fetches and refreshes the key sets of outside issuers (RFC 7517 over HTTPS). Tokens cause at most one request a minute.
 
-use std::net::IpAddr;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -168,9 +167,9 @@ impl KeySetRefresher {
             url: tongguan_rpc::redact_address(&config.keys_url),
         };
         let url: reqwest::Url = config.keys_url.parse().map_err(|_| invalid_address())?;
-        let host = url.host_str().unwrap_or_default();
-        let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
-        let is_loopback = address.is_ok_and(|address| address.is_loopback());
+        let is_loopback = url
+            .host_str()
+            .is_some_and(tongguan_vocabulary::is_loopback_host);
         if url.scheme() != "https" && !(url.scheme() == "http" && is_loopback) {
             return Err(invalid_address());
         }

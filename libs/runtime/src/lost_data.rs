@@ -12,7 +12,6 @@ pub(crate) mod postgres_marker;
 pub(crate) mod watch;
 
 use std::collections::BTreeMap;
-use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use time::OffsetDateTime;
@@ -46,10 +45,10 @@ fn ensure_none_lacks_its_url(settings: &dyn Installation, roles: &[Role]) -> Res
             .is_some()
     });
     let listen = &settings.shared().server.listen;
-    let is_on_network = match listen.parse::<SocketAddr>() {
-        Ok(address) => !address.ip().is_loopback(),
-        Err(_) => !listen.starts_with("localhost:"),
-    };
+    let host = listen
+        .rsplit_once(':')
+        .map_or(listen.as_str(), |(host, _)| host);
+    let is_on_network = !tongguan_vocabulary::is_loopback_host(host);
     let is_replica = roles.len() < Role::ALL.len() && is_on_network;
 
     let lacking: Vec<(Role, PathBuf)> = settings

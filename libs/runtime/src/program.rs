@@ -13,7 +13,7 @@ use tongguan_language::Language;
 use tongguan_vocabulary::ClockAndIds;
 
 pub use self::settings::ProgramSettings;
-use crate::cli::migrate::MigrateOptions;
+use crate::cli::migrate::migrate_service;
 use crate::cli::serve::{describe_failed_start, start_and_serve};
 use crate::cli::token::TokenArgs;
 use crate::cli::welcome::{GatewayLines, format_welcome};
@@ -42,7 +42,7 @@ enum Command {
     /// Start the service (the default command).
     Serve,
     /// Update the schema of the service's database to this version. This makes no backup.
-    Migrate(MigrateOptions),
+    Migrate,
     /// Create an access token, signed with the key of this installation.
     Token(TokenArgs),
 }
@@ -75,7 +75,7 @@ fn run<S: Service + Default + Serialize + DeserializeOwned>(
             }
             serve(Arc::new(settings), role, language)
         }
-        Command::Migrate(options) => migrate(&settings, settings.service(), &options, language),
+        Command::Migrate => migrate(&settings, settings.service(), language),
         Command::Token(options) => options.run(&settings),
     }
 }
@@ -101,7 +101,6 @@ fn serve(
 fn migrate(
     settings: &dyn Installation,
     service: &dyn Service,
-    options: &MigrateOptions,
     language: Language,
 ) -> Result<(), CommandError> {
     cli::allow_long_statements();
@@ -109,6 +108,6 @@ fn migrate(
         ensure_databases_are_whole(settings, &[service.role()])
             .await
             .map_err(|advice| CommandError::Unreachable(advice.in_language(language)))?;
-        options.migrate(settings, service).await
+        migrate_service(settings, service).await
     })
 }

@@ -1,7 +1,5 @@
 //! Idempotency: the same key and body get the same answer, byte for byte, for the life of the resource.
 
-use std::borrow::Cow;
-
 use aws_lc_rs::digest::{SHA256, digest};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -10,7 +8,8 @@ use tongguan_vocabulary::{ReplayFlag, Tenant};
 
 use crate::packed::unpack;
 use crate::{
-    Database, Dictionary, Error, Instant, Result, StorageFormat, Tx, execute, fault_injection, on,
+    Database, Dictionary, Error, Instant, PACKED_PLACEHOLDER, Result, Tx, execute, fault_injection,
+    on,
 };
 
 mod many;
@@ -23,13 +22,21 @@ pub struct IdempotentRequest {
     key: String,
     hash: Vec<u8>,
     at: OffsetDateTime,
-    format: StorageFormat,
     /// The flag of the call that sent this request.
     replay_flag: Option<ReplayFlag>,
 }
 
 /// Minimum length in bytes of an answer that is packed; a shorter one would not shrink.
 const MIN_PACKED_BYTES: usize = 200;
+
+/// Converts a response into the values of the columns `response` and `packed`. Only a long response is compressed.
+fn encode_response(response: &str) -> Result<(&str, Option<Vec<u8>>)> {
+    if response.len() < MIN_PACKED_BYTES {
+        return Ok((response, None));
+    }
+    let packed = crate::packed::pack(Dictionary::General, response.as_bytes())?;
+    Ok((PACKED_PLACEHOLDER, Some(packed)))
+}
 
 const READ_STORED: &str = "select key, hash, response, packed from idempotency where tenant_id = $1 and method = $2 and key = $3";
 
@@ -48,26 +55,8 @@ impl IdempotentRequest {
             key: request_id.to_owned(),
             hash: digest(&SHA256, canonical_request).as_ref().to_vec(),
             at,
-            format: StorageFormat::Json,
             replay_flag: ReplayFlag::current(),
         }
-    }
-
-    /// Sets the format in which this database stores long answers.
-    #[must_use]
-    pub fn with_format(self, format: StorageFormat) -> Self {
-        Self { format, ..self }
-    }
-
-    /// Converts a response into the values of the columns `response` and `packed`. Only a long response is compressed.
-    fn encode_response<'a>(&self, response: &'a str) -> Result<(Cow<'a, str>, Option<Vec<u8>>)> {
-        let is_long = response.len() >= MIN_PACKED_BYTES;
-        let format = if is_long {
-            self.format
-        } else {
-            StorageFormat::Json
-        };
-        format.store(Dictionary::General, response.into())
     }
 
     /// Tenant, method and key; `None` if the request is not idempotent.
@@ -128,13 +117,13 @@ impl IdempotentRequest {
             return Ok(true);
         }
 
-        let (text, packed) = self.encode_response(response)?;
+        let (text, packed) = encode_response(response)?;
         let claimed = execute!(&mut *tx, |connection| sqlx::query(CLAIM)
             .bind(self.tenant.as_str())
             .bind(self.method)
             .bind(&self.key)
             .bind(&self.hash)
-            .bind(text.as_ref())
+            .bind(text)
             .bind(packed.as_deref())
             .bind(Instant(self.at))
             .execute(&mut **connection))?;
@@ -213,13 +202,13 @@ impl IdempotentRequest {
         }
 
         let response = serialise_response(answer)?;
-        let (text, packed) = self.encode_response(&response)?;
+        let (text, packed) = encode_response(&response)?;
         const STORE: &str = "update idempotency set response = $4, packed = $5 where tenant_id = $1 and method = $2 and key = $3";
         execute!(&mut *tx, |connection| sqlx::query(STORE)
             .bind(self.tenant.as_str())
             .bind(self.method)
             .bind(&self.key)
-            .bind(text.as_ref())
+            .bind(text)
             .bind(packed.as_deref())
             .execute(&mut **connection))?;
         Ok(())

@@ -129,22 +129,6 @@ pub async fn list_held_by_others(
         .await)?)
 }
 
-/// The names of the leases that are held by owners whose names do not begin with `prefix`.
-pub async fn list_held_without_prefix(
-    database: &Database,
-    prefix: &str,
-    now: OffsetDateTime,
-) -> Result<Vec<String>> {
-    const SQL: &str =
-        "select name from leases where until_at >= $2 and substr(owner, 1, length($1)) <> $1";
-
-    Ok(on!(database, |pool| sqlx::query_scalar(SQL)
-        .bind(prefix)
-        .bind(Instant(now))
-        .fetch_all(pool)
-        .await)?)
-}
-
 /// Deletes the leases whose names begin with `prefix` and that ended before this time. A deleted lease starts again at the
 /// first epoch, so the writes that it guards need a check of their own.
 pub async fn delete_ended(database: &Database, prefix: &str, before: OffsetDateTime) -> Result<()> {

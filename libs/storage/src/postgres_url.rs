@@ -132,11 +132,10 @@ pub(crate) fn ensure_tls_is_chosen(url: &str) -> Result<()> {
 }
 
 fn is_local(options: &PgConnectOptions) -> bool {
-    let host = options.get_host().trim_matches(['[', ']']);
-    let is_loopback = host
-        .parse::<std::net::IpAddr>()
-        .is_ok_and(|address| address.is_loopback());
-    options.get_socket().is_some() || host.starts_with('/') || host == "localhost" || is_loopback
+    let host = options.get_host();
+    options.get_socket().is_some()
+        || host.starts_with('/')
+        || tongguan_vocabulary::is_loopback_host(host)
 }
 
 /// Parses a URL with one host.

@@ -13,6 +13,14 @@ pub fn create_folder(folder: &Path) -> io::Result<()> {
     builder.recursive(true).create(folder)
 }
 
+/// Like [`create_folder`], but closes a folder that exists to other users too.
+pub fn create_or_close_folder(folder: &Path) -> io::Result<()> {
+    create_folder(folder)?;
+    #[cfg(unix)]
+    std::fs::set_permissions(folder, std::os::unix::fs::PermissionsExt::from_mode(0o700))?;
+    Ok(())
+}
+
 /// Takes all rights to a SQLite database from those who are neither its owner nor in its group.
 #[cfg(unix)]
 pub(crate) fn close_database_to_others(file: &Path) {

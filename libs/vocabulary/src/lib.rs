@@ -11,6 +11,7 @@ mod doubt;
 pub mod evidence;
 mod invariant;
 mod licence_period;
+mod loopback;
 mod make;
 mod odometer;
 mod official_numbers;
@@ -45,6 +46,7 @@ pub use invariant::{Invariant, InvariantViolation};
 pub use licence_period::{
     ApplicationPeriod, ExportLimits, latest_licence_end_date, licence_due_day,
 };
+pub use loopback::is_loopback_host;
 pub use make::{is_chinese, latin_and_chinese_names_of_make, latin_name_of_make};
 pub use odometer::{Mileage, Odometer, OdometerUnit};
 pub use official_numbers::{

@@ -1,7 +1,5 @@
 //! Configuration of the clearance service: the section `[clearance.service]`.
 
-use std::net::IpAddr;
-
 use serde::{Deserialize, Serialize};
 use time::Duration;
 use tongguan_certificate::HexBytes;
@@ -199,9 +197,8 @@ impl Config {
 /// Anybody on the network could change a page that another machine sends over `http://`.
 fn is_plain_http_to_this_machine(page: &str) -> bool {
     let is_local = page.parse::<reqwest::Url>().is_ok_and(|url| {
-        let host = url.host_str().unwrap_or_default();
-        let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
-        host == "localhost" || address.is_ok_and(|address| address.is_loopback())
+        url.host_str()
+            .is_some_and(tongguan_vocabulary::is_loopback_host)
     });
     page.starts_with("http://") && is_local
 }

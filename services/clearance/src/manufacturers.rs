@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use tongguan_text::Charset;
+
 use crate::cases::domain::text::normalise_text;
 use crate::error::Error;
 
@@ -21,9 +23,9 @@ impl Manufacturers {
             path: path.to_owned(),
             why,
         };
-        let text = std::fs::read_to_string(path).map_err(|error| unreadable(error.to_string()))?;
-        let names: BTreeSet<String> = text
-            .trim_start_matches('\u{feff}')
+        let bytes = std::fs::read(path).map_err(|error| unreadable(error.to_string()))?;
+        let names: BTreeSet<String> = tongguan_text::decode(&bytes, Charset::FromChina)
+            .text
             .lines()
             .filter(|line| !line.starts_with('#'))
             .map(normalise_text)

@@ -219,17 +219,16 @@ impl PeerClients {
         }
     }
 
-    /// Evaluates the facts with the rule packs of China and the destination. With `skip_texts`, the reasons have no rule texts.
+    /// Evaluates the facts with the rule packs of China and the destination. The verdicts have codes, but no texts.
     pub(crate) async fn evaluate_case(
         &self,
         tenant: &Tenant,
         facts: &FactMap,
         case: &Case,
-        skip_texts: bool,
     ) -> Result<RulesEvaluation, PeerError> {
         let build_message = || destinations::EvaluateRequest {
             case_id: case.id.to_string(),
-            skip_words: skip_texts,
+            skip_words: true,
             ..build_evaluate_request(facts, case)
         };
         self.request_evaluation(tenant, build_message).await

@@ -246,15 +246,7 @@ methods! {
             let vins = services.cases.find_exits(caller, &cases::wire::decode_vins(&request.vins)?).await?;
             pb::BatchFindExitsResponse { vins: vins.iter().map(ToString::to_string).collect() }
         };
-        record_deregistration(pb::RecordDeregistrationRequest) -> pb::Case => {
-            let case = services.certificates.record_deregistration(caller, certificates::wire::decode_deregistration(request)?).await?;
-            licences::wire::encode_case_with_warnings(services.cases.present_case(caller, case).await)
-        };
 
-        create_licence_batch(pb::CreateLicenceBatchRequest) -> pb::LicenceBatch => {
-            let batch = services.licences.create_batch(caller, licences::wire::decode_create_batch(request)?).await?;
-            licences::wire::encode_batch(batch, &services.licences.clock)
-        };
         add_to_licence_batch(pb::AddToLicenceBatchRequest) -> pb::LicenceBatch => {
             let batch = services.licences.add_to_batch(caller, licences::wire::decode_add_to_batch(request)?).await?;
             licences::wire::encode_batch(batch, &services.licences.clock)

@@ -80,9 +80,7 @@ impl Services {
         };
         let case_store = CaseStore::new(database.clone())
             .with_authorities(authorities)
-            .with_real_issuer(!config.simulated)
-            .detect_storage_format()
-            .await?;
+            .with_real_issuer(!config.simulated);
 
         let is_first_start = archive::will_create_issuer_keys(&config);
         let issuer = Arc::new(Issuer::open(&config, LogStore::new(database), clock.now()).await?);

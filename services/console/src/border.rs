@@ -80,15 +80,21 @@ impl CertificateCheckExt for CertificateCheck {
 pub(crate) trait ComparisonExt {
     /// The style class and the symbol of its result.
     fn result_mark(&self) -> (&'static str, &'static str);
+
+    fn agrees(&self) -> bool;
 }
 
 impl ComparisonExt for Comparison {
     fn result_mark(&self) -> (&'static str, &'static str) {
         match self.result() {
             comparison::Result::PersonCompares => ("need", "?"),
-            _ if self.agrees => ("yes", "✓"),
+            comparison::Result::Agrees => ("yes", "✓"),
             _ => ("no", "≠"),
         }
+    }
+
+    fn agrees(&self) -> bool {
+        self.result() == comparison::Result::Agrees
     }
 }
 

@@ -143,7 +143,6 @@ pub(crate) async fn fetch_cars(
     let query = ReadReadinessResultsRequest {
         job: job_id.to_owned(),
         short: true,
-        unabridged: true,
         language: language.code().to_owned(),
         max_rows: max_cars as u64,
         ..Default::default()

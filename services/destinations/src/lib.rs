@@ -45,8 +45,7 @@ pub async fn read_catalogue_in_force(
     database: Database,
     now: time::OffsetDateTime,
 ) -> Result<InstalledCatalogue, Error> {
-    let format = tongguan_storage::StorageFormat::read_from(&database).await?;
-    let (store, _committer) = store::Store::new(database, format);
+    let (store, _committer) = store::Store::new(database);
 
     let publications = store.list_publications().await?;
     let in_force = publications
@@ -72,8 +71,7 @@ pub fn serve<'a>(
     Box::pin(async move {
         let max_message_bytes = config.max_message_bytes;
 
-        let format = tongguan_storage::StorageFormat::read_from(&database).await?;
-        let (store, committer) = store::Store::new(database, format);
+        let (store, committer) = store::Store::new(database);
         tasks.spawn_essential("destinations writer", |alone| committer.serve(alone));
 
         let service = service::Service::start(config, store, world, tasks.clone()).await?;

@@ -11,8 +11,8 @@ use sqlx::types::{Json, JsonRawValue};
 use time::OffsetDateTime;
 use tongguan_rules::Record;
 use tongguan_storage::{
-    self as storage, Committer, Database, Instant, Packed, StorageFormat, Tx, Writer, build_query,
-    execute, on, transaction,
+    self as storage, Committer, Database, Instant, Packed, Tx, Writer, build_query, execute, on,
+    transaction,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -82,19 +82,14 @@ impl From<DecisionRow> for Decision {
 #[derive(Clone)]
 pub(crate) struct Store {
     db: Database,
-    format: StorageFormat,
     writer: Writer<DecisionGroupCommit>,
 }
 
 impl Store {
     /// Creates the store, and the background task that commits recorded decisions.
-    pub(crate) fn new(
-        db: Database,
-        format: StorageFormat,
-    ) -> (Self, Committer<DecisionGroupCommit>) {
+    pub(crate) fn new(db: Database) -> (Self, Committer<DecisionGroupCommit>) {
         let (writer, committer) = Writer::new(&db, DecisionGroupCommit);
-        let format = format.compact_or_json();
-        (Self { db, format, writer }, committer)
+        (Self { db, writer }, committer)
     }
 
     /// Stores packs that are not stored yet.
@@ -132,7 +127,7 @@ impl Store {
         case: Option<Uuid>,
         decisions: Vec<NewDecision>,
     ) -> Result<Vec<OffsetDateTime>, storage::Error> {
-        let batch = DecisionBatch::encode(self.format, tenant.clone(), case, decisions)?;
+        let batch = DecisionBatch::encode(tenant.clone(), case, decisions)?;
         self.writer.run(batch).await
     }
 

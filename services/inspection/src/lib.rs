@@ -58,7 +58,7 @@ pub fn serve<'a>(
             stream_watch.clone().serve(service::POLL_INTERVAL, stopping),
         );
 
-        let (store, committer, read_worker) = store::Store::open(database).await?;
+        let (store, committer, read_worker) = store::Store::new(database);
         tasks.spawn_essential("inspection writer", |writer_lock| {
             committer.serve(writer_lock)
         });

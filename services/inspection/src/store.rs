@@ -28,7 +28,7 @@ use std::str::FromStr;
 use sqlx::{Encode, QueryBuilder, Type};
 use time::OffsetDateTime;
 use tongguan_storage::{
-    self as storage, Committer, Database, ReadWorker, Reader, StorageFormat, Tx, Writer, outbox,
+    self as storage, Committer, Database, ReadWorker, Reader, Tx, Writer, outbox,
 };
 use tongguan_vocabulary::{Ids, Tenant};
 use uuid::Uuid;
@@ -68,25 +68,17 @@ pub(crate) struct Store {
     pub(crate) db: Database,
     writer: Writer<ReportWriter>,
     reader: Reader<ReportBatchReader>,
-    /// Storage format of new documents.
-    pub(crate) format: StorageFormat,
 }
 
 impl Store {
-    /// Opens the store, with the background tasks that write and read its reports.
-    pub(crate) async fn open(
+    /// Creates the store, with the background tasks that write and read its reports.
+    pub(crate) fn new(
         db: Database,
-    ) -> storage::Result<(Self, Committer<ReportWriter>, ReadWorker<ReportBatchReader>)> {
-        let format = StorageFormat::read_from(&db).await?;
-        let (writer, committer) = Writer::new(&db, ReportWriter { format });
+    ) -> (Self, Committer<ReportWriter>, ReadWorker<ReportBatchReader>) {
+        let (writer, committer) = Writer::new(&db, ReportWriter);
         let (reader, read_worker) = Reader::new(&db, ReportBatchReader);
-        let store = Self {
-            db,
-            writer,
-            reader,
-            format,
-        };
-        Ok((store, committer, read_worker))
+        let store = Self { db, writer, reader };
+        (store, committer, read_worker)
     }
 
     pub(crate) async fn has_lost_data(&self) -> Result<bool, tongguan_storage::Error> {
@@ -111,30 +103,39 @@ where
     }
 }
 
-/// Adds the SQL condition that selects the tenants whose reports this tenant's are compared with. A sandbox is compared
+/// The tenant whose reports are compared with others.
+#[derive(Clone, Copy)]
+enum AskingTenant<'t> {
+    Bound(&'t Tenant),
+    /// The name of a column, with its table.
+    Column(&'static str),
+}
+
+/// Adds the SQL condition that selects the rows of `table` with which a tenant's reports are compared. A sandbox is compared
 /// only with itself; every other tenant with all that are no sandboxes.
 fn push_comparable_tenants_condition<'t, D>(
     query: &mut QueryBuilder<D>,
     table: &str,
-    tenant: &'t Tenant,
+    asking: AskingTenant<'t>,
 ) where
     D: sqlx::Database,
     &'t str: Encode<'t, D> + Type<D>,
 {
-    query.push(table);
-    if tenant.is_sandbox() {
-        query.push(".tenant_id = ").push_bind(tenant.as_str());
-    } else {
-        query.push(".").push(inspections::OUTSIDE_SANDBOXES);
-    }
-}
+    let push_asking = |query: &mut QueryBuilder<D>| {
+        match asking {
+            AskingTenant::Bound(tenant) => query.push_bind(tenant.as_str()),
+            AskingTenant::Column(column) => query.push(column),
+        };
+    };
 
-/// The same condition as SQL text, for a tenant that stands in a column of the table `asking`.
-fn format_comparable_tenants_condition(table: &str, asking: &str) -> String {
-    let outside = inspections::OUTSIDE_SANDBOXES;
-    format!(
-        "({table}.tenant_id = {asking}.tenant_id or ({table}.{outside} and {asking}.{outside}))"
-    )
+    query.push(format!("({table}.tenant_id = "));
+    push_asking(query);
+    query.push(format!(
+        " or {table}.{} and ",
+        inspections::OUTSIDE_SANDBOXES
+    ));
+    push_asking(query);
+    query.push(" not like 'sandbox-%')");
 }
 
 /// Appends an event to the outbox, in the transaction of the change.

@@ -156,22 +156,12 @@ fn decode_signed_report(
         FieldFault::malformed("cannot be converted to JSON for signing")
     });
 
-    // Only a signature shows in which form the body sent its zeros.
-    let without_zeros = report
-        .without_zeros()
-        .filter(|_| !jws.is_empty())
-        .map(|report| {
-            let canonical = canonical::to_canonical_json(&report);
-            (report, canonical.unwrap_or_default())
-        });
-
     let invalid = violations.finish().err();
     Ok(SubmitRequest {
         request_id,
         report,
         canonical: canonical.unwrap_or_default(),
         jws,
-        without_zeros,
         conversion_notices,
         violations: invalid.map_or_else(Vec::new, |invalid| invalid.0),
         validate_only: false,

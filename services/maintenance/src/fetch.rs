@@ -616,7 +616,7 @@ impl SourceFetcher {
         raw: &[u8],
         purge_number: i64,
     ) -> Result<bool, storage::Error> {
-        let (record, raw) = self.store.encode_answer(answer, raw)?;
+        let (record, raw) = Store::encode_answer(answer, raw)?;
         let sealed = self
             .sealer
             .seal(&format!("{}/{}", request.tenant, answer.id), &raw)?;

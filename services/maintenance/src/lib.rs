@@ -52,7 +52,7 @@ pub fn serve<'a>(
     tasks: &'a Tasks,
 ) -> ServiceStartup<'a, Error> {
     Box::pin(async move {
-        let store = store::Store::open(database, tasks).await?;
+        let store = store::Store::start(database, tasks);
         if config.needs_key_rotation() {
             let sealer = encryption::build_encryptor(&config)?;
             let store = store.clone();

@@ -13,7 +13,7 @@ use crate::upstream::{
 };
 
 /// Names of the wire profiles.
-pub const PROFILES: [&str; 5] = NAMES;
+pub const PROFILES: [&str; 2] = NAMES;
 
 /// Result of reading an answer.
 #[derive(Debug, Clone, PartialEq)]

@@ -133,7 +133,7 @@ async fn handle_request(
         return wire_formats::json_response(&json!({"recalls": recalls, "simulated": true}));
     }
 
-    let Some(operation) = SimulatedOperation::from_request(path, &uri, &headers, &body) else {
+    let Some(operation) = SimulatedOperation::from_request(path, &headers, &body) else {
         return wire_formats::simulated_http_response(
             StatusCode::NOT_FOUND,
             "text/html",
@@ -263,7 +263,7 @@ impl SimulatorState {
         operation: &SimulatedOperation,
     ) -> u64 {
         let calls = self.calls.entry(province.to_owned()).or_default();
-        if operation.wire_format_if_list_request().is_some() {
+        if operation.is_list_request() {
             *calls += 1;
         }
         records::seeded_hash(self.config.seed, &format!("{province}{calls}"))
@@ -287,13 +287,10 @@ impl SimulatorState {
         fault_mode: FaultMode,
     ) -> Response<Body> {
         match operation {
-            SimulatedOperation::Clock => wire_formats::json_response(
-                &json!({"time": 1_772_424_000_000_i64, "simulated": true}),
-            ),
-            SimulatedOperation::Token(format) => {
+            SimulatedOperation::Token => {
                 let issued = self.tokens.entry(province.to_owned()).or_default();
                 *issued += 1;
-                format.token_response(&format!("simulated-{province}-{issued}"))
+                wire_formats::token_response(&format!("simulated-{province}-{issued}"))
             }
             SimulatedOperation::Add { visit, vin } => {
                 let visit = RepairVisit::clone(visit);
@@ -317,19 +314,16 @@ impl SimulatorState {
                 token,
                 page,
             } => {
-                if let Some(refused) =
-                    self.refusal_text_for_token(province, token.as_deref(), fault_mode)
-                {
-                    return format.refusal_response(refused);
+                if let Some(refused) = self.refusal_text_for_token(province, token, fault_mode) {
+                    return wire_formats::refusal_response(refused);
                 }
                 let (visits, total) = self.find_visits_and_total(province, vin, plate, fault_mode);
                 format.list_response(vin, &visits, total, *page)
             }
             SimulatedOperation::Detail { id, token } => {
-                if let Some(refused) =
-                    self.refusal_text_for_token(province, Some(token), FaultMode::Well)
+                if let Some(refused) = self.refusal_text_for_token(province, token, FaultMode::Well)
                 {
-                    return WireFormat::Portal.refusal_response(refused);
+                    return wire_formats::refusal_response(refused);
                 }
 
                 let (vin, number) = id.split_once('-').unwrap_or_default();
@@ -337,22 +331,22 @@ impl SimulatorState {
                 let number = number.parse::<usize>().ok();
                 match number.and_then(|number| visits.get(number)) {
                     Some(visit) => WireFormat::Portal.detail_response(visit),
-                    None => WireFormat::Portal.refusal_response("参数错误"),
+                    None => wire_formats::refusal_response("参数错误"),
                 }
             }
         }
     }
 
-    /// The text with which a token is refused; `None` if it is valid, or none is needed. The fault mode `ExpiredToken` also
+    /// The text with which a token is refused; `None` if it is valid. The fault mode `ExpiredToken` also
     /// refuses the first token that was issued.
     fn refusal_text_for_token(
         &self,
         province: &str,
-        token: Option<&str>,
+        token: &str,
         fault_mode: FaultMode,
     ) -> Option<&'static str> {
         // Tokens end with their serial number, counted from 1.
-        let last_part = token?.rsplit('-').next().unwrap_or_default();
+        let last_part = token.rsplit('-').next().unwrap_or_default();
         let serial: u64 = last_part.parse().unwrap_or(0);
         let issued_count = self.tokens.get(province).copied().unwrap_or(0);
 

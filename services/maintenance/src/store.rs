@@ -15,7 +15,7 @@ use tongguan_rpc::Tasks;
 use tongguan_storage::lease::LeaseTerms;
 use tongguan_storage::{
     self as storage, Database, Dictionary, IdempotentRequest, Instant, Reader, RecordColumns,
-    StorageFormat, Writer, execute, on, packed, transaction,
+    Writer, execute, on, packed, transaction,
 };
 use tongguan_vocabulary::{Tenant, Vin, latest_credible_end};
 use uuid::Uuid;
@@ -43,8 +43,6 @@ pub(crate) struct Store {
     db: Database,
     writer: Writer<AnswerBatchWriter>,
     reader: Reader<LatestAnswerBatchReader>,
-    /// Storage format of new answers.
-    format: StorageFormat,
 }
 
 /// Identifies the answers of one source about one vehicle of a tenant.
@@ -128,39 +126,28 @@ impl TryFrom<LookupRow> for ClaimedLookup {
 }
 
 impl Store {
-    /// Opens the store, and starts the tasks that write and read its answers.
-    pub(crate) async fn open(db: Database, tasks: &Tasks) -> Result<Self, storage::Error> {
-        let format = StorageFormat::read_from(&db).await?;
+    /// Creates the store, and starts the tasks that write and read its answers.
+    pub(crate) fn start(db: Database, tasks: &Tasks) -> Self {
         let (writer, committer) = Writer::new(&db, AnswerBatchWriter);
         let (reader, read_worker) = Reader::new(&db, LatestAnswerBatchReader);
         tasks.spawn_essential("maintenance writer", |alone| committer.serve(alone));
         tasks.spawn_essential("maintenance reader", |alone| read_worker.serve(alone));
 
-        Ok(Self {
-            db,
-            writer,
-            reader,
-            format,
-        })
+        Self { db, writer, reader }
     }
 
     /// Encodes a response for storage. Returns its column values, and the source's raw bytes compressed but not yet
     /// encrypted.
     ///
-    /// The response repeats most of the raw bytes, so the compact format compresses them with its JSON text as the
+    /// The response repeats most of the raw bytes, so they are compressed with its JSON text as the
     /// dictionary.
     pub(crate) fn encode_answer(
-        &self,
         answer: &SourceResponse,
         raw: &[u8],
     ) -> Result<(RecordColumns, Vec<u8>), storage::Error> {
         let text = packed::to_json(answer)?;
-        let raw = match self.format {
-            StorageFormat::Json => raw.to_vec(),
-            StorageFormat::Packed => packed::pack(Dictionary::General, raw)?,
-            StorageFormat::Compact => packed::pack_with_base(text.as_bytes(), raw)?,
-        };
-        let record = self.format.encode_record_text(Dictionary::Repairs, &text)?;
+        let raw = packed::pack_with_base(text.as_bytes(), raw)?;
+        let record = RecordColumns::encode_text(Dictionary::Repairs, &text)?;
         Ok((record, raw))
     }
 

@@ -1,11 +1,8 @@
 //! The client of a province's system: its profile, its limits, its token, and how a request is sent.
 
 mod breaker;
-mod chengdu_transaction;
-mod foshan_get;
 mod hours;
 mod http;
-pub(crate) mod im_station_signed;
 mod lcippro_flat;
 pub(crate) mod login;
 pub(crate) mod observe;
@@ -177,9 +174,8 @@ impl SourceClient {
         vehicle: &VehicleToLookUp,
         raw: &mut Vec<u8>,
     ) -> Result<RecordPage, SourceRequestError> {
-        let now = self.fetch_source_time(permit).await?;
-        let token = self.get_or_renew_token(permit, now).await?;
-        let session = self.new_session(&token, now);
+        let token = self.get_or_renew_token(permit).await?;
+        let session = self.new_session(&token);
         let result = self.fetch_records(permit, vehicle, &session, raw).await;
         if result
             .as_ref()
@@ -305,27 +301,10 @@ impl SourceClient {
         Ok(())
     }
 
-    /// Current time, by the source's own clock if its messages must carry that time.
-    async fn fetch_source_time(
-        &self,
-        permit: &RequestPermit<'_>,
-    ) -> Result<OffsetDateTime, SourceRequestError> {
-        let Some(request) = self.profile.clock_request() else {
-            return Ok(self.clock_and_ids.clock.now());
-        };
-        let body = self
-            .send_with_retries(permit, &request, &mut Vec::new())
-            .await?;
-
-        parse_source_time(&body)
-            .ok_or_else(|| refusal_to_exchange_error(SourceRefusal::InvalidResponse))
-    }
-
     /// Returns the current token, or renews it. Concurrent callers wait for the same renewal.
     async fn get_or_renew_token(
         &self,
         permit: &RequestPermit<'_>,
-        now: OffsetDateTime,
     ) -> Result<String, SourceRequestError> {
         let mut current = self.token.lock().await;
         let ttl = time::Duration::seconds(i64::from(self.config.token_s));
@@ -336,9 +315,7 @@ impl SourceClient {
             return Ok(token.text.clone());
         }
 
-        let Some(request) = self.profile.token_request(&self.new_session("", now)) else {
-            return Ok(String::new());
-        };
+        let request = self.profile.token_request(&self.new_session(""));
         let body = self
             .send_with_retries(permit, &request, &mut Vec::new())
             .await?;
@@ -371,26 +348,13 @@ impl SourceClient {
         }
     }
 
-    fn new_session<'a>(&'a self, token: &'a str, now: OffsetDateTime) -> SourceSession<'a> {
+    fn new_session<'a>(&'a self, token: &'a str) -> SourceSession<'a> {
         SourceSession {
             company: &self.config.company_code,
             secret: &self.config.company_password,
             token,
-            now,
-            nonce: self.clock_and_ids.ids.next(),
         }
     }
-}
-
-/// Reads a source's time, which it sends as Unix milliseconds under one of several names.
-fn parse_source_time(body: &serde_json::Value) -> Option<OffsetDateTime> {
-    const NANOS_PER_MILLI: i128 = 1_000_000;
-
-    let text = ["time", "timestamp", "data"]
-        .iter()
-        .find_map(|name| body.get(name).and_then(read::json_scalar_to_text))?;
-    let millis: i128 = text.parse().ok()?;
-    OffsetDateTime::from_unix_timestamp_nanos(millis * NANOS_PER_MILLI).ok()
 }
 
 pub(crate) fn refusal_to_exchange_error(refusal: SourceRefusal) -> SourceRequestError {

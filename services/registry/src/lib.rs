@@ -18,7 +18,7 @@ use tongguan_access::Access;
 use tongguan_api::registry::v1::vehicle_registry_server::VehicleRegistryServer;
 use tongguan_rpc::{ServiceStartup, Tasks, local};
 use tongguan_storage::seal::{load_configured_key, load_older_keys};
-use tongguan_storage::{Database, Migrations, StorageFormat, StreamWatch, Vault};
+use tongguan_storage::{Database, Migrations, StreamWatch, Vault};
 use tongguan_vocabulary::ClockAndIds;
 
 /// Database migrations of this service.
@@ -45,9 +45,8 @@ pub fn serve<'a>(
             stream_watch.clone().serve(poll_interval, stopping),
         );
 
-        let format = StorageFormat::read_from(&database).await?;
         let (store, committer, read_worker) =
-            store::Store::new(database, format, vault, clock_and_ids.ids.clone());
+            store::Store::new(database, vault, clock_and_ids.ids.clone());
         tasks.spawn_essential("registry writer", |task_lock| committer.serve(task_lock));
         tasks.spawn_essential("registry reader", |task_lock| read_worker.serve(task_lock));
 

@@ -109,7 +109,6 @@ impl Service {
             document: metadata.document.clone(),
             at: self.clock_and_ids.clock.now(),
             event: self.clock_and_ids.ids.next(),
-            format: self.store.format,
         }
     }
 

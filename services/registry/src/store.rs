@@ -20,7 +20,7 @@ mod versions;
 
 use time::OffsetDateTime;
 use tongguan_storage::{
-    self as storage, Committer, Database, Instant, ReadWorker, Reader, StorageFormat, Vault, Writer,
+    self as storage, Committer, Database, Instant, ReadWorker, Reader, Vault, Writer,
 };
 use tongguan_vocabulary::{Ids, Tenant};
 use uuid::Uuid;
@@ -60,8 +60,6 @@ pub(crate) struct ChangeContext {
     pub(crate) at: OffsetDateTime,
     /// Identity of the outbox event.
     pub(crate) event: Uuid,
-    /// Storage format of the new version.
-    pub(crate) format: StorageFormat,
 }
 
 impl ChangeContext {
@@ -151,15 +149,12 @@ pub(crate) struct Store {
     vault: Vault,
     writer: Writer<VehicleWriter>,
     reader: Reader<VehicleBatchReader>,
-    /// Storage format of new versions.
-    pub(crate) format: StorageFormat,
 }
 
 impl Store {
     /// Creates the store, with the background tasks that write and read for it.
     pub(crate) fn new(
         db: Database,
-        format: StorageFormat,
         vault: Vault,
         ids: Ids,
     ) -> (
@@ -179,7 +174,6 @@ impl Store {
             vault,
             writer,
             reader,
-            format,
         };
         (store, committer, read_worker)
     }

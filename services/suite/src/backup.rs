@@ -20,6 +20,7 @@ use aws_lc_rs::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
 use tongguan_runtime::Installation as _;
 use tongguan_runtime::lost_data::marker::is_marker;
+use tongguan_storage::private::create_or_close_folder;
 use tongguan_storage::{backup, durable};
 
 pub use self::error::Error;
@@ -272,7 +273,7 @@ fn link_if_same(source: &Path, earlier: &Path, target: &Path) -> bool {
     is_same
         && target
             .parent()
-            .is_some_and(|folder| create_private_folder(folder).is_ok())
+            .is_some_and(|folder| create_or_close_folder(folder).is_ok())
         && fs::hard_link(earlier, target).is_ok()
 }
 
@@ -285,22 +286,12 @@ fn create_empty_folder(folder: &Path) -> Result<()> {
     {
         return Err(Error::NotEmpty(folder.to_path_buf()));
     }
-    add_path_to_error(folder, create_private_folder(folder))
-}
-
-fn create_private_folder(folder: &Path) -> io::Result<()> {
-    fs::create_dir_all(folder)?;
-    #[cfg(unix)]
-    {
-        let mode = std::os::unix::fs::PermissionsExt::from_mode(0o700);
-        fs::set_permissions(folder, mode)?;
-    }
-    Ok(())
+    add_path_to_error(folder, create_or_close_folder(folder))
 }
 
 fn copy_file(from: &Path, to: &Path) -> Result<()> {
     if let Some(folder) = to.parent() {
-        add_path_to_error(folder, create_private_folder(folder))?;
+        add_path_to_error(folder, create_or_close_folder(folder))?;
     }
 
     durable::copy_atomically(from, to).map_err(|error| match file_size_and_sha256(from) {

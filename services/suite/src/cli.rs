@@ -32,7 +32,6 @@ mod serve;
 mod simulate;
 mod source;
 mod template;
-mod text;
 mod token;
 mod verify;
 

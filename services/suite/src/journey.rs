@@ -148,6 +148,16 @@ pub enum JourneyError {
         /// The status of the answer.
         status: Box<Status>,
     },
+    /// The suite failed for one car of a call about many.
+    #[error("{step} failed with {code:?}: {message}")]
+    CarFailed {
+        /// The RPC.
+        step: &'static str,
+        /// The code of the car's problem.
+        code: tonic::Code,
+        /// Its text.
+        message: String,
+    },
     /// The case did not leave its transient state in time.
     #[error("the case is still {state} after {} s", .waited.as_secs())]
     StateTimeout {
@@ -322,7 +332,7 @@ impl Refusal {
     pub(crate) fn concerns_licence(&self) -> bool {
         matches!(
             self.step,
-            "CreateLicenceBatch" | "SubmitLicenceBatch" | "RecordLicence"
+            "FormLicenceBatches" | "SubmitLicenceBatch" | "RecordLicence"
         )
     }
 

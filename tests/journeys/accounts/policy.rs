@@ -15,10 +15,10 @@ const WEAK_PASSWORDS: [&str; 5] = [
     COMPANY_NAME,
 ];
 
-on_both_databases!(
+on_both_databases! { crate::accounts::on_new_installation;
     weak_password_is_refused_wherever_one_is_chosen,
     idle_session_ends_after_an_hour,
-);
+}
 
 async fn set_up(installation: &Installation, password: &str) -> ApiResult {
     let request = json!({

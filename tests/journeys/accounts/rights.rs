@@ -13,7 +13,7 @@ const TENANT: &str = "sandbox-market";
 const RIVAL_CODE: &str = "91310000MA1FL0AB1X";
 const ADMINISTRATOR: [Role; 2] = [Role::Exporter, Role::AccountAdmin];
 
-on_both_databases!(
+on_both_databases! { crate::accounts::on_new_installation;
     each_method_acts_only_in_the_administrators_company_and_region,
     only_the_company_that_invited_a_body_gives_access_in_its_name,
     invitations_keys_and_webhooks_end_with_their_creator,
@@ -22,7 +22,7 @@ on_both_databases!(
     namesake_in_another_company_ends_nothing,
     nobody_reaches_other_companies_by_giving_fewer_roles,
     body_with_an_exporters_code_sees_nothing_of_that_exporter,
-);
+}
 
 fn grant(subject: &str, roles: &[Role], company: &str) -> Grant {
     let mut grant = Grant::new(TENANT.parse().unwrap(), subject)

@@ -39,11 +39,11 @@ async fn check_lists_across_tenants(platform: Platform) {
     platform.run("sandbox-north", &sample_car("51")).await;
     let draft = json!({ "vin": "LSVAU2A37N2100005", "destination": "KZ", "exporter": platform.car["exporter"] });
     platform.post(EXPORTER, "/v1/cases", draft).await;
-    let open_batch =
-        json!({ "commodityCode": "8703223010", "destination": "KZ", "declaredQuantity": 1 });
-    platform
-        .post(EXPORTER, "/v1/licenceBatches", open_batch)
-        .await;
+    // No batch can be formed without a READY car, which the authority would list.
+    let open_batch = "insert into licence_batches (tenant_id, id, exporter, state, licence_number, version, body, packed, created_at, updated_at) \
+                      select tenant_id, (select id from cases where state = 'DRAFT'), exporter, 'OPEN', '', 1, body, packed, created_at, updated_at \
+                      from licence_batches where tenant_id <> 'sandbox-north' limit 1";
+    platform.change_clearance_database(&[open_batch]).await;
 
     for reader in [AUTHORITY, person("commerce", "wu", Role::Auditor)] {
         let cars = platform.get(reader, "/v1/cars").await["cars"].take();

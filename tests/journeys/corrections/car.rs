@@ -7,7 +7,8 @@ use tongguan::Settings;
 use tongguan_vocabulary::Vin;
 
 use crate::platform::{
-    AUTHORITY, EXPORTER, INSPECTOR, Person, Platform, SCAN, TO_KAZAKHSTAN, sample_car, text, today,
+    AUTHORITY, EXPORTER, INSPECTOR, Person, Platform, SCAN, TO_KAZAKHSTAN, path_of_formed_batch,
+    sample_car, text, today,
 };
 
 pub(super) const PRINTOUT: &str = "maintenance-printout";
@@ -314,9 +315,8 @@ impl<'a> Car<'a> {
 
     /// Returns the path of the submitted batch.
     pub(super) async fn apply(&self) -> String {
-        let application = json!({ "commodityCode": self.data["trip"]["commodity_code"], "destination": self.data["destination"], "declaredQuantity": 1, "caseIds": [self.case_id] });
-        let batch = self.post("/v1/licenceBatches", application).await;
-        let path = format!("/v1/licenceBatches/{}", text(&batch["batchId"]));
+        let cases = json!({ "caseIds": [self.case_id] });
+        let path = path_of_formed_batch(&self.post("/v1/licenceBatches:form", cases).await);
         self.post(&format!("{path}:submit"), json!({})).await;
 
         path

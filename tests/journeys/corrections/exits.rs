@@ -82,8 +82,9 @@ async fn recording_authority_corrects_the_day_of_an_exit() {
     let record = car.find_entry(AUTHORITY, "EXIT_CORRECTED").await;
     assert!(text(&record["text"]).starts_with("2026-03-02 霍尔果斯 → 2026-03-05 霍尔果斯"));
 
-    let deregistration = json!({ "date": date(2026, 3, 6), "document": "注销 000001" });
-    car.post(&car.case_path(":recordDeregistration"), deregistration)
+    let deregistration =
+        json!({ "caseIds": [case["caseId"]], "date": date(2026, 3, 6), "document": "注销 000001" });
+    car.post("/v1/cars:batchReportDeregistrations", deregistration)
         .await;
     assert_eq!(
         refusal_of(&car.correct_exit(CUSTOMS, 7).await),

@@ -14,7 +14,7 @@ const PACKAGES: [&str; 3] = [
 const EXEMPT: [(&str, &[&str]); 14] = [
     (
         "every round plays it on the way to a certificate",
-        &["CreateLicenceBatch", "SubmitLicenceBatch", "RecordLicence"],
+        &["FormLicenceBatches", "SubmitLicenceBatch", "RecordLicence"],
     ),
     (
         "it is a person's decision, which the oracle allows",
@@ -64,7 +64,6 @@ const EXEMPT: [(&str, &[&str]); 14] = [
         &[
             "AddToLicenceBatch",
             "CancelLicenceBatch",
-            "FormLicenceBatches",
             "RemoveFromLicenceBatch",
             "ReportLicence",
             "CorrectLicenceNumber",
@@ -92,7 +91,6 @@ const EXEMPT: [(&str, &[&str]); 14] = [
             "RecordArrival",
             "TakeBackArrival",
             "ReportImport",
-            "RecordDeregistration",
             "BatchReportExits",
             "BatchReportDeregistrations",
             "CorrectReportedExit",

@@ -198,7 +198,7 @@ async fn customs_system_is_led_from_call_to_call() {
     };
 
     let by_colour = verify(CUSTOMS, json!({ "seen": { "colour": "white" } })).await;
-    assert_eq!(by_colour["carMatches"], true);
+    assert_eq!(by_colour["comparisons"][0]["result"], "RESULT_AGREES");
     assert_eq!(by_colour["carIdentity"], "CAR_IDENTITY_UNCONFIRMED");
     assert_eq!(by_colour["car"]["vin"], seen["vin"]);
     let test = verify(CUSTOMS, json!({ "acceptTest": false })).await;

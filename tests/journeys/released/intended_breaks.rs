@@ -18,6 +18,18 @@ const INTENDED_BREAKS: &[IntendedBreak] = &[
         difference: "POST /v1/cases:batchFile was",
     },
     IntendedBreak {
+        name: "`CreateLicenceBatch`",
+        difference: "POST /v1/licenceBatches was",
+    },
+    IntendedBreak {
+        name: "`RecordDeregistration`",
+        difference: "POST /v1/cases/*:recordDeregistration was",
+    },
+    IntendedBreak {
+        name: "`SignInPolicy`",
+        difference: "GET /v1/signInPolicy .strict",
+    },
+    IntendedBreak {
         name: "`UpdateContract` without `update_mask`",
         difference: "POST /v1/contracts/*:update was 400, is 404",
     },
@@ -44,7 +56,7 @@ fn begins_with_pattern(text: &str, pattern: &str) -> bool {
 #[test]
 fn changelog_names_each_intended_break() {
     let changelog = include_str!("../../../CHANGELOG.md");
-    let last_release = format!("\n## {}", super::LAST_RELEASE.name);
+    let last_release = format!("\n## {}", super::LAST_RELEASE);
     let (changes, _) = changelog.split_once(&last_release).unwrap();
 
     let unnamed: Vec<&str> = INTENDED_BREAKS

@@ -211,7 +211,6 @@ fn preparing_rows(records: &Records, vin: &str) -> Vec<Row> {
     invoice["statements"] = json!({});
     let values =
         json!({ "caseIds": [case_id], "values": [{ "name": "buyer.address", "value": "Алматы" }] });
-    let new_batch = json!({ "commodityCode": "8703223010", "destination": "KZ", "declaredQuantity": 1, "caseIds": [case_id] });
     let order = json!({ "caseIds": [case_id], "inspectionBody": "91654004MA8TGD012L" });
     let holder = |rpc, path: String, body: &Value| Row::post(rpc, path, body, HOLDER);
 
@@ -240,11 +239,6 @@ fn preparing_rows(records: &Records, vin: &str) -> Vec<Row> {
             &json!({ "documentId": records.mandate_id }),
         ),
         holder("WithdrawCase", format!("{case}:withdraw"), &reason),
-        holder(
-            "CreateLicenceBatch",
-            "/v1/licenceBatches".into(),
-            &new_batch,
-        ),
         holder("AddToLicenceBatch", format!("{batch}:add"), &cases),
         holder("SubmitLicenceBatch", format!("{batch}:submit"), &json!({})),
         holder("CancelLicenceBatch", format!("{batch}:cancel"), &reason),
@@ -420,7 +414,6 @@ fn rows_after_exit(records: &Records) -> Vec<Row> {
     let exit = json!({ "date": day(3, 2), "port": "霍尔果斯", "declarationNumber": DECLARATION });
     let exits =
         json!({ "caseIds": [case_id], "date": day(3, 2), "declarationNumber": DECLARATION });
-    let deregistration = json!({ "date": day(3, 2), "document": "ZX-000001" });
     let deregistrations =
         json!({ "caseIds": [case_id], "date": day(3, 2), "document": "ZX-000001" });
 
@@ -458,12 +451,6 @@ fn rows_after_exit(records: &Records) -> Vec<Row> {
             CUSTOMS_OFFICERS,
         ),
         Row::post("BatchReportExits", "/v1/cars:batchReportExits", &exits, &[]),
-        Row::post(
-            "RecordDeregistration",
-            format!("{case}:recordDeregistration"),
-            &deregistration,
-            HOLDER,
-        ),
         Row::post(
             "BatchReportDeregistrations",
             "/v1/cars:batchReportDeregistrations",

@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use super::parties::{HOLDER_CODE, OUTSIDE_OFFICER, OUTSIDER, OWN_CUSTOMS, day};
 use crate::platform::{
-    AUTHORITY, CUSTOMS, EXPORTER, OWN_OFFICER, Person, Platform, names_rule, refusal_of, text,
+    AUTHORITY, CUSTOMS, EXPORTER, OWN_OFFICER, Person, Platform, names_rule, path_of_formed_batch,
+    refusal_of, text,
 };
 
 const DECLARATION: &str = "940220260000000001";
@@ -45,14 +46,11 @@ impl Platform {
                 .await;
         }
         if claim >= Claim::Deregistered {
-            let request = json!({ "date": day(3, 2), "document": "ZX-000001" });
-            platform
-                .post(
-                    EXPORTER,
-                    &platform.case_path(":recordDeregistration"),
-                    request,
-                )
+            let request = json!({ "caseIds": [platform.case_id], "date": day(3, 2), "document": "ZX-000001" });
+            let reported = platform
+                .post(EXPORTER, "/v1/cars:batchReportDeregistrations", request)
                 .await;
+            assert_eq!(reported["results"][0]["problem"], Value::Null);
             let request = json!({ "date": day(3, 2), "reason": "EXPORTED" });
             platform
                 .post(EXPORTER, &platform.vehicle_path(":deregister"), request)
@@ -68,9 +66,8 @@ impl Platform {
 
     /// The owner applies for the licence of a READY case, and an authority records it. Returns the case once it is certified.
     async fn certify_as_owner(&self, case: &Value) -> Value {
-        let request = json!({ "commodityCode": "8703223010", "destination": "KZ", "declaredQuantity": 1, "caseIds": [case["caseId"]] });
-        let batch = self.post(OWNER, "/v1/licenceBatches", request).await;
-        let path = format!("/v1/licenceBatches/{}", text(&batch["batchId"]));
+        let cases = json!({ "caseIds": [case["caseId"]] });
+        let path = path_of_formed_batch(&self.post(OWNER, "/v1/licenceBatches:form", cases).await);
         self.post(OWNER, &format!("{path}:submit"), json!({})).await;
         let licence = json!({ "licenceNumber": "26-AB-100002", "issuer": "商务厅", "issued": day(3, 2), "quantity": 1 });
         self.post(AUTHORITY, &format!("{path}:recordLicence"), licence)

@@ -16,9 +16,7 @@ use tongguan_testkit::read_number;
 use self::actions::Step;
 use self::model::{INVITED_BODY, Model};
 use super::parties::{BODY, HOLDER_CODE, RIVAL_CODE, RIVALS_BODY};
-use crate::platform::{
-    EXPORTER, Person, Platform, TO_KAZAKHSTAN, TO_SAUDI_ARABIA, sample_car, text,
-};
+use crate::platform::{Person, Platform, TO_KAZAKHSTAN, TO_SAUDI_ARABIA, sample_car, text};
 
 /// Each round begins with a certified car on a new platform.
 const STEPS_PER_ROUND: u64 = 25;
@@ -28,7 +26,6 @@ struct Round {
     model: Model,
     /// Each inspection body with its id.
     bodies: [(Person, Value); 3],
-    commodity_code: Value,
     steps_played: u32,
 }
 
@@ -46,17 +43,11 @@ impl Round {
                 platform.invite_body(RIVALS_BODY, RIVAL_CODE).await,
             ),
         ];
-        let batch = format!(
-            "/v1/licenceBatches/{}",
-            text(&platform.case().await["batchId"])
-        );
-        let commodity_code = platform.get(EXPORTER, &batch).await["commodityCode"].take();
 
         Self {
             model: Model::new(&platform),
             platform,
             bodies,
-            commodity_code,
             steps_played: 0,
         }
     }

@@ -7,25 +7,23 @@ use tongguan_access::{Grant, Role};
 use super::office::{
     CLERK, EXPORTER, Office, Party, electric_car, refusal_of, text, today, vin_of,
 };
+use super::read_as_buyer;
 use super::yard::{
     DECLARATION, LICENCE, assert_page_says, items, warning_codes, yard_car,
     yard_car_under_other_vin,
 };
-use super::{TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
 
-on_own_installation! {
-    postgres_in_each_run:
-        corrected_vin_takes_its_place_on_the_amended_licence,
-        late_price_is_marked_and_removed_pages_free_their_places;
-    postgres_before_release:
-        car_that_was_left_behind_applies_again_with_its_papers,
-        only_the_authority_confirms_the_name_on_its_licence,
-        corrected_name_and_price_keep_link_and_certificate,
-        licence_goes_on_without_its_cancelled_cars,
-        simultaneous_amendments_both_hold,
-        automatic_revision_keeps_the_printed_row_of_a_corrected_car,
-        erasure_forgets_the_names_of_files,
-        officer_sees_changes_of_a_waiting_application_and_gets_its_new_scan;
+on_both_databases! { crate::trade::on_own_installation;
+    corrected_vin_takes_its_place_on_the_amended_licence,
+    late_price_is_marked_and_removed_pages_free_their_places,
+    car_that_was_left_behind_applies_again_with_its_papers,
+    only_the_authority_confirms_the_name_on_its_licence,
+    corrected_name_and_price_keep_link_and_certificate,
+    licence_goes_on_without_its_cancelled_cars,
+    simultaneous_amendments_both_hold,
+    automatic_revision_keeps_the_printed_row_of_a_corrected_car,
+    erasure_forgets_the_names_of_files,
+    officer_sees_changes_of_a_waiting_application_and_gets_its_new_scan,
 }
 
 const OFFICER: Party = (Role::LicenceOfficer, EXPORTER);

@@ -9,20 +9,18 @@ use super::invoices::numbered_car;
 use super::office::{CLERK, EXPORTER, Office, refusal_of, text};
 use super::outage::FlakyRegistry;
 use super::papers::assert_contains_all;
+use super::read_as_buyer;
 use super::yard::{DECLARATION, assert_page_says, eventually, items, warning_codes};
-use super::{TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
 
-on_own_installation! {
-    postgres_in_each_run:
-        one_buyer_is_erased_without_the_next;
-    postgres_before_release:
-        move_is_refused_whole_or_takes_only_its_car_off_the_invoice,
-        invoice_follows_a_cancellation_after_an_outage,
-        invoice_that_is_issued_during_a_cancellation_is_refused_or_void,
-        second_tab_cannot_overwrite_a_price_and_the_invoice_gets_its_task,
-        simultaneous_contract_updates_conflict_only_by_their_etag,
-        departed_car_keeps_its_invoice_until_its_buyer_is_corrected,
-        scan_of_the_sale_to_another_country_is_named_as_such;
+on_both_databases! { crate::trade::on_own_installation;
+    one_buyer_is_erased_without_the_next,
+    move_is_refused_whole_or_takes_only_its_car_off_the_invoice,
+    invoice_follows_a_cancellation_after_an_outage,
+    invoice_that_is_issued_during_a_cancellation_is_refused_or_void,
+    second_tab_cannot_overwrite_a_price_and_the_invoice_gets_its_task,
+    simultaneous_contract_updates_conflict_only_by_their_etag,
+    departed_car_keeps_its_invoice_until_its_buyer_is_corrected,
+    scan_of_the_sale_to_another_country_is_named_as_such,
 }
 
 impl Office {

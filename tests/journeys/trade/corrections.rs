@@ -6,16 +6,13 @@ use tongguan::Settings;
 use super::office::{
     CLERK, Office, blocking_requirements, electric_car, refusal_of, task, text, vin_of, young_car,
 };
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_in_each_run:
-        corrected_vin_gets_a_new_case_that_awaits_its_inspection;
-    postgres_before_release:
-        resold_car_keeps_its_own_papers_and_needs_no_officer,
-        vin_corrected_after_a_submission_keeps_its_title,
-        vin_of_a_replaced_case_is_not_corrected,
-        removed_document_reopens_a_ready_car_and_its_submitted_batch;
+on_both_databases! { crate::trade::on_own_installation;
+    corrected_vin_gets_a_new_case_that_awaits_its_inspection,
+    resold_car_keeps_its_own_papers_and_needs_no_officer,
+    vin_corrected_after_a_submission_keeps_its_title,
+    vin_of_a_replaced_case_is_not_corrected,
+    removed_document_reopens_a_ready_car_and_its_submitted_batch,
 }
 
 pub(super) async fn create_second_contract(office: &Office, currency: &str) -> String {

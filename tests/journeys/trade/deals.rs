@@ -10,13 +10,12 @@ use super::invoices::numbered_car;
 use super::many_cars::read_page;
 use super::office::{Office, text, vin_of};
 use super::yard::{LICENCE, assert_page_says, yard_car};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
+use super::{TempFolder, own_installation};
 use crate::console_walk::page::list_links;
 use crate::pdf_text::extract_lines;
 
-on_own_installation! {
-    postgres_in_each_run:
-        deal_has_its_total_its_licence_and_its_files;
+on_both_databases! { crate::trade::on_own_installation;
+    deal_has_its_total_its_licence_and_its_files,
 }
 
 async fn deal_has_its_total_its_licence_and_its_files(settings: Settings) {

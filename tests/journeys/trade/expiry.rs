@@ -8,15 +8,14 @@ use tongguan_access::Role;
 use super::office::{
     CLERK, EXPORTER, INSPECTOR, Office, electric_car, march, refusal_of, task, text, today, vin_of,
 };
-use super::{TempFolder, own_installation, own_installation_on_postgres};
+use super::{TempFolder, own_installation};
 use crate::platform::{self, CUSTOMS, Platform, TO_KAZAKHSTAN, person, sample_car};
 
 const DECLARATION: &str = "940220260000000001";
 
-on_own_installation! {
-    postgres_before_release:
-        exit_within_the_certificates_life_is_reported_after_its_expiry,
-        renewed_car_keeps_its_terms_and_leaves_only_once;
+on_both_databases! { crate::trade::on_own_installation;
+    exit_within_the_certificates_life_is_reported_after_its_expiry,
+    renewed_car_keeps_its_terms_and_leaves_only_once,
 }
 
 impl Office {

@@ -4,15 +4,13 @@ use tongguan::Settings;
 use tongguan_access::Role;
 
 use super::office::{EXPORTER, Office, text};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::browser::Session;
 
-on_own_installation! {
-    postgres_before_release:
-        readiness_check_names_a_wrong_vin_and_a_wrong_fact_at_once,
-        each_mistake_gets_its_own_chinese_sentence_at_its_field,
-        reference_lists_the_code_that_a_refusal_names,
-        second_entry_of_a_vin_says_that_its_values_were_not_saved;
+on_both_databases! { crate::trade::on_own_installation;
+    readiness_check_names_a_wrong_vin_and_a_wrong_fact_at_once,
+    each_mistake_gets_its_own_chinese_sentence_at_its_field,
+    reference_lists_the_code_that_a_refusal_names,
+    second_entry_of_a_vin_says_that_its_values_were_not_saved,
 }
 
 const NEW_CAR: &str = "vehicle.vin=LSVTGD014N0000001&vehicle.brand=远行&vehicle.model=YX7150&vehicle.first_registered=2022-06-01\

@@ -6,17 +6,15 @@ use tongguan_vocabulary::Vin;
 
 use super::office::{CLERK, Office, petrol_car, refusal_of, text, vin_of};
 use super::papers::assert_contains_all;
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::pdf_text::contains_text;
 
-on_own_installation! {
-    postgres_before_release:
-        invoice_keeps_its_number_and_a_changed_one_is_a_revision,
-        series_gives_each_sale_one_number_and_skips_typed_ones,
-        invoice_is_revised_when_a_car_drops_out,
-        zip_for_some_cars_has_the_whole_invoice_of_their_sale,
-        packing_list_follows_the_invoice_that_its_car_gets,
-        pro_forma_invoice_needs_only_buyer_and_price_and_has_its_own_series;
+on_both_databases! { crate::trade::on_own_installation;
+    invoice_keeps_its_number_and_a_changed_one_is_a_revision,
+    series_gives_each_sale_one_number_and_skips_typed_ones,
+    invoice_is_revised_when_a_car_drops_out,
+    zip_for_some_cars_has_the_whole_invoice_of_their_sale,
+    packing_list_follows_the_invoice_that_its_car_gets,
+    pro_forma_invoice_needs_only_buyer_and_price_and_has_its_own_series,
 }
 
 /// A petrol car with a VIN and an engine of its own.

@@ -3,24 +3,22 @@
 use serde_json::{Value, json};
 use tongguan::Settings;
 
+use super::RIVAL;
 use super::corrections::create_second_contract;
 use super::invoices::numbered_car;
 use super::office::{CLERK, Office, refusal_of, text, vin_of};
 use super::papers::assert_contains_all;
 use super::shipments::lines_of;
-use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_in_each_run:
-        revisions_stay_as_issued_and_a_void_number_is_not_used_again;
-    postgres_before_release:
-        download_never_bills_a_car_twice,
-        renewed_car_keeps_its_invoice,
-        invoice_outlasts_a_renewal_and_a_corrected_vin,
-        car_renewed_for_another_buyer_gets_another_invoice,
-        invoice_follows_a_corrected_vin,
-        resold_car_leaves_its_first_invoice,
-        ordinary_progress_leaves_the_pro_forma_invoice_with_the_buyer;
+on_both_databases! { crate::trade::on_own_installation;
+    revisions_stay_as_issued_and_a_void_number_is_not_used_again,
+    download_never_bills_a_car_twice,
+    renewed_car_keeps_its_invoice,
+    invoice_outlasts_a_renewal_and_a_corrected_vin,
+    car_renewed_for_another_buyer_gets_another_invoice,
+    invoice_follows_a_corrected_vin,
+    resold_car_leaves_its_first_invoice,
+    ordinary_progress_leaves_the_pro_forma_invoice_with_the_buyer,
 }
 
 impl Office {

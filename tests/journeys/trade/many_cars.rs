@@ -6,17 +6,14 @@ use tongguan::Settings;
 use super::invoices::numbered_car;
 use super::office::{Office, text, vin_of};
 use super::yard::{DECLARATION, LICENCE, assert_page_says, items};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::browser::{Session, list_invalid_fields};
 use crate::console_walk::forms::list_forms;
 use crate::console_walk::page::list_links;
 
-on_own_installation! {
-    postgres_in_each_run:
-        every_car_of_a_yard_of_205_is_counted_and_offered;
-    postgres_before_release:
-        batches_are_handled_together_and_their_faults_stand_at_their_fields,
-        refused_cell_keeps_its_value_while_the_other_rows_are_saved;
+on_both_databases! { crate::trade::on_own_installation;
+    every_car_of_a_yard_of_205_is_counted_and_offered,
+    batches_are_handled_together_and_their_faults_stand_at_their_fields,
+    refused_cell_keeps_its_value_while_the_other_rows_are_saved,
 }
 
 pub(super) async fn read_page(console: &Session, path: &str) -> String {

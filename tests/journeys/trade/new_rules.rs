@@ -6,15 +6,13 @@ use tongguan::Settings;
 
 use super::office::{Office, march, task, text};
 use super::yard::{DECLARATION, LICENCE, warning_codes};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
+use super::{TempFolder, own_installation};
 use crate::rule_changes::Installation;
 
-on_own_installation! {
-    postgres_in_each_run:
-        certified_car_follows_a_new_age_limit_and_its_trip,
-        certificate_is_suspended_while_the_contracts_buyer_may_not_import_the_car;
-    postgres_before_release:
-        ready_and_certified_cars_take_a_newly_required_paper;
+on_both_databases! { crate::trade::on_own_installation;
+    certified_car_follows_a_new_age_limit_and_its_trip,
+    certificate_is_suspended_while_the_contracts_buyer_may_not_import_the_car,
+    ready_and_certified_cars_take_a_newly_required_paper,
 }
 
 /// From 1 April, the electric car of 2022 is too old.

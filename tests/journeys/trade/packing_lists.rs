@@ -6,13 +6,10 @@ use tongguan::Settings;
 use super::invoices::numbered_car;
 use super::office::Office;
 use super::yard::items;
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_in_each_run:
-        packing_list_gains_the_car_that_takes_a_cancelled_ones_place;
-    postgres_before_release:
-        lists_for_parts_of_an_invoice_stay_apart;
+on_both_databases! { crate::trade::on_own_installation;
+    packing_list_gains_the_car_that_takes_a_cancelled_ones_place,
+    lists_for_parts_of_an_invoice_stay_apart,
 }
 
 impl Office {

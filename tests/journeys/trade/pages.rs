@@ -5,14 +5,11 @@ use tongguan::Settings;
 use tongguan_access::Role;
 
 use super::office::{EXPORTER, Office, text};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::browser::Session;
 
-on_own_installation! {
-    postgres_in_each_run:
-        cancelled_car_is_listed_once_and_offered_a_contract;
-    postgres_before_release:
-        licensed_car_without_an_invoice_is_on_the_to_do_list;
+on_both_databases! { crate::trade::on_own_installation;
+    cancelled_car_is_listed_once_and_offered_a_contract,
+    licensed_car_without_an_invoice_is_on_the_to_do_list,
 }
 
 async fn read_page(office: &Office, path: &str) -> String {

@@ -12,13 +12,12 @@ use tongguan_certificate::Digest;
 use super::office::{
     CLERK, INSPECTOR, Office, Party, electric_car, petrol_car, refusal_of, text, vin_of, young_car,
 };
-use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
+use super::{RIVAL, TempFolder, own_installation};
 use crate::pdf_text::{contains_text, extract_lines};
 
-on_own_installation! {
-    postgres_before_release:
-        young_car_becomes_ready_on_generated_papers_alone,
-        batch_papers_are_completed_downloaded_and_outdated_by_a_new_price;
+on_both_databases! { crate::trade::on_own_installation;
+    young_car_becomes_ready_on_generated_papers_alone,
+    batch_papers_are_completed_downloaded_and_outdated_by_a_new_price,
 }
 
 impl Office {

@@ -3,17 +3,16 @@
 use serde_json::{Value, json};
 use tongguan::Settings;
 
+use super::RIVAL;
 use super::office::{CLERK, Office, electric_car, refusal_of, task};
-use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_before_release:
-        without_a_mask_only_the_stated_fields_change,
-        mask_changes_only_the_named_fields_of_a_company,
-        mask_changes_only_the_named_fields_of_a_contract,
-        after_sales_terms_need_only_an_update_before_the_submission,
-        after_sales_terms_are_a_correction_after_the_submission,
-        update_that_omits_terms_or_language_takes_nothing_from_the_scan;
+on_both_databases! { crate::trade::on_own_installation;
+    without_a_mask_only_the_stated_fields_change,
+    mask_changes_only_the_named_fields_of_a_company,
+    mask_changes_only_the_named_fields_of_a_contract,
+    after_sales_terms_need_only_an_update_before_the_submission,
+    after_sales_terms_are_a_correction_after_the_submission,
+    update_that_omits_terms_or_language_takes_nothing_from_the_scan,
 }
 
 async fn update_contract(office: &Office, mask: &str, contract: Value) -> Value {

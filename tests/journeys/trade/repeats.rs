@@ -10,16 +10,13 @@ use tongguan_access::Role;
 
 use super::office::{CLERK, EXPORTER, Office, Party, refusal_of, text, today, vin_of};
 use super::yard::{items, yard_car};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_in_each_run:
-        each_write_of_a_sale_has_one_effect,
-        writes_without_a_request_id_do_no_harm_twice;
-    postgres_before_release:
-        late_repeat_undoes_nothing_and_no_header_is_refused,
-        long_key_works_and_a_replay_says_so_in_every_service,
-        company_is_saved_only_over_the_version_that_was_read;
+on_both_databases! { crate::trade::on_own_installation;
+    each_write_of_a_sale_has_one_effect,
+    writes_without_a_request_id_do_no_harm_twice,
+    late_repeat_undoes_nothing_and_no_header_is_refused,
+    long_key_works_and_a_replay_says_so_in_every_service,
+    company_is_saved_only_over_the_version_that_was_read,
 }
 
 /// The member that the tests add to a response: true if it had the header of a replay.

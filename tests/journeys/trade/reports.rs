@@ -4,15 +4,13 @@ use serde_json::{Value, json};
 use tongguan::Settings;
 
 use super::office::{CLERK, Office, electric_car, refusal_of, text, today, vin_of};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_before_release:
-        corrected_licence_number_supersedes_the_certificate,
-        licence_taken_back_revokes_the_certificate_and_can_be_reported_again,
-        exit_and_deregistration_are_corrected_and_taken_back,
-        readiness_says_that_a_car_has_left_until_its_exit_is_taken_back,
-        stolen_car_gets_no_certificate_with_a_corrected_number;
+on_both_databases! { crate::trade::on_own_installation;
+    corrected_licence_number_supersedes_the_certificate,
+    licence_taken_back_revokes_the_certificate_and_can_be_reported_again,
+    exit_and_deregistration_are_corrected_and_taken_back,
+    readiness_says_that_a_car_has_left_until_its_exit_is_taken_back,
+    stolen_car_gets_no_certificate_with_a_corrected_number,
 }
 
 const DECLARATION: &str = "940220260000000001";

@@ -17,14 +17,13 @@ use tongguan_vocabulary::{ClockAndIds, Ids};
 use super::invoices::numbered_car;
 use super::office::{EXPORTER, Office, refusal_of, vin_of};
 use super::yard::{DECLARATION, assert_page_says, eventually, items, yard_car};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
+use super::{TempFolder, own_installation};
 use crate::test_server::TestServer;
 
-on_own_installation! {
-    postgres_in_each_run:
-        registry_that_went_back_is_noticed_and_followed_again,
-        resold_car_gets_no_number_from_an_unconfirmed_series,
-        restored_copy_uses_nothing_until_it_is_released_and_then_asks_for_the_next_number;
+on_both_databases! { crate::trade::on_own_installation;
+    registry_that_went_back_is_noticed_and_followed_again,
+    resold_car_gets_no_number_from_an_unconfirmed_series,
+    restored_copy_uses_nothing_until_it_is_released_and_then_asks_for_the_next_number,
 }
 
 impl Office {

@@ -7,17 +7,15 @@ use tongguan_access::Role;
 use super::invoices::numbered_car;
 use super::office::{CLERK, EXPORTER, Office, Party, electric_car, refusal_of, text, vin_of};
 use super::papers::assert_contains_all;
-use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
+use super::{RIVAL, read_as_buyer};
 
-on_own_installation! {
-    postgres_in_each_run:
-        sale_of_an_expired_car_is_cancelled,
-        car_is_found_by_its_sale_and_takes_its_shipping_documents;
-    postgres_before_release:
-        licensed_sale_is_cancelled_and_the_car_sold_again_without_an_officer,
-        cancelling_is_no_way_around_a_theft,
-        officers_revocation_leaves_the_car_on_its_invoice,
-        erased_buyer_leaves_only_number_and_amount;
+on_both_databases! { crate::trade::on_own_installation;
+    sale_of_an_expired_car_is_cancelled,
+    car_is_found_by_its_sale_and_takes_its_shipping_documents,
+    licensed_sale_is_cancelled_and_the_car_sold_again_without_an_officer,
+    cancelling_is_no_way_around_a_theft,
+    officers_revocation_leaves_the_car_on_its_invoice,
+    erased_buyer_leaves_only_number_and_amount,
 }
 
 impl Office {

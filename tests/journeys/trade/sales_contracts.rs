@@ -12,22 +12,19 @@ use super::invoices::numbered_car;
 use super::office::{CLERK, Office, blocking_requirements, refusal_of, task, text, vin_of};
 use super::papers::assert_contains_all;
 use super::yard::{assert_page_says, items, yard_car};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::browser::list_invalid_fields;
 use crate::pdf_text::contains_text;
 
-on_own_installation! {
-    postgres_in_each_run:
-        contract_invoice_and_application_agree_after_a_move_and_a_cancellation,
-        erasing_the_first_buyer_spares_the_revision_for_the_next,
-        clauses_are_kept_when_omitted_and_stay_with_an_issued_contract;
-    postgres_before_release:
-        only_the_signed_scan_is_evidence,
-        revision_takes_the_earlier_scan_off_a_ready_car,
-        returned_application_gets_the_revision_that_was_issued_meanwhile,
-        revision_is_due_for_a_new_price_car_or_damage_but_not_for_a_short_drive,
-        buyers_name_with_markup_or_a_formula_stays_text,
-        console_offers_the_sample_and_names_a_translation_that_does_not_fit;
+on_both_databases! { crate::trade::on_own_installation;
+    contract_invoice_and_application_agree_after_a_move_and_a_cancellation,
+    erasing_the_first_buyer_spares_the_revision_for_the_next,
+    clauses_are_kept_when_omitted_and_stay_with_an_issued_contract,
+    only_the_signed_scan_is_evidence,
+    revision_takes_the_earlier_scan_off_a_ready_car,
+    returned_application_gets_the_revision_that_was_issued_meanwhile,
+    revision_is_due_for_a_new_price_car_or_damage_but_not_for_a_short_drive,
+    buyers_name_with_markup_or_a_formula_stays_text,
+    console_offers_the_sample_and_names_a_translation_that_does_not_fit,
 }
 
 const REVISE_CONTRACT: &str = "TASK_ACTION_REVISE_SALES_CONTRACT";

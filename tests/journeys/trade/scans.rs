@@ -15,15 +15,13 @@ use zip::{ZipArchive, ZipWriter};
 
 use super::office::{EXPORTER, Office, refusal_of, text, vin_of};
 use super::yard::{eventually, items, yard_car};
-use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
+use super::{RIVAL, TempFolder, own_installation};
 use crate::browser::{Session, find_attribute};
 
-on_own_installation! {
-    postgres_in_each_run:
-        reading_is_compared_with_each_car_and_erased_with_its_file,
-        picture_is_shown_without_programs_and_recorded_as_a_download;
-    postgres_before_release:
-        viewer_and_archive_have_a_shared_file_once;
+on_both_databases! { crate::trade::on_own_installation;
+    reading_is_compared_with_each_car_and_erased_with_its_file,
+    picture_is_shown_without_programs_and_recorded_as_a_download,
+    viewer_and_archive_have_a_shared_file_once,
 }
 
 /// An OFD with one line on each page. It is read without any program.

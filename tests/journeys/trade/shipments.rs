@@ -11,14 +11,12 @@ use tongguan::Settings;
 use super::invoices::numbered_car;
 use super::office::{CLERK, Office, refusal_of, small_pdf, text, vin_of};
 use super::papers::assert_contains_all;
-use super::{TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
+use super::read_as_buyer;
 use crate::pdf_text::{contains_text, extract_lines};
 
-on_own_installation! {
-    postgres_in_each_run:
-        vins_amounts_and_numbers_agree_on_all_papers_of_a_sale;
-    postgres_before_release:
-        buyer_downloads_only_what_the_exporter_chose_and_issued;
+on_both_databases! { crate::trade::on_own_installation;
+    vins_amounts_and_numbers_agree_on_all_papers_of_a_sale,
+    buyer_downloads_only_what_the_exporter_chose_and_issued,
 }
 
 impl Office {

@@ -8,22 +8,19 @@ use super::yard::{
     DECLARATION, LICENCE, assert_page_says, eventually, items, warning_codes, with_flood_report,
     yard_car,
 };
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_in_each_run:
-        invoice_that_only_lost_a_car_warns_and_one_with_a_new_price_holds;
-    postgres_before_release:
-        new_price_or_buyer_after_the_signature_warns_at_application_and_licence,
-        renewed_car_is_not_certified_on_a_replaced_contract,
-        void_contract_sends_a_ready_car_to_an_officer,
-        licence_on_a_contract_voided_after_the_application_needs_a_reason,
-        void_paper_is_known_by_an_earlier_scan_under_another_name,
-        flood_after_the_signed_declaration_warns_the_officer,
-        withdrawn_after_sales_terms_warn_clerk_and_officer,
-        contract_that_was_signed_for_other_cars_warns,
-        file_that_was_not_sent_to_its_print_warns_after_a_change,
-        car_that_joins_a_returned_batch_is_held_for_a_void_contract;
+on_both_databases! { crate::trade::on_own_installation;
+    invoice_that_only_lost_a_car_warns_and_one_with_a_new_price_holds,
+    new_price_or_buyer_after_the_signature_warns_at_application_and_licence,
+    renewed_car_is_not_certified_on_a_replaced_contract,
+    void_contract_sends_a_ready_car_to_an_officer,
+    licence_on_a_contract_voided_after_the_application_needs_a_reason,
+    void_paper_is_known_by_an_earlier_scan_under_another_name,
+    flood_after_the_signed_declaration_warns_the_officer,
+    withdrawn_after_sales_terms_warn_clerk_and_officer,
+    contract_that_was_signed_for_other_cars_warns,
+    file_that_was_not_sent_to_its_print_warns_after_a_change,
+    car_that_joins_a_returned_batch_is_held_for_a_void_contract,
 }
 
 pub(super) const OBSOLETE_SCAN: &str = "CHECK-OBSOLETE-SCAN";

@@ -8,20 +8,17 @@ use super::invoices::numbered_car;
 use super::office::{CLERK, EXPORTER, Office, Party, text, vin_of};
 use super::papers::assert_contains_all;
 use super::yard::{DECLARATION, LICENCE, items, yard_car};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::pdf_text::contains_text;
 
-on_own_installation! {
-    postgres_in_each_run:
-        agent_of_a_cancelled_sale_never_reads_the_next_buyer;
-    postgres_before_release:
-        new_bank_account_outdates_no_paper_of_a_car_that_has_left,
-        papers_print_the_route_of_each_car,
-        moved_car_keeps_what_describes_it,
-        second_clerk_learns_that_the_car_has_changed,
-        quantity_of_an_open_batch_follows_its_cars,
-        amendment_states_the_price_of_a_case_without_a_contract,
-        figures_count_each_sale_once_and_say_what_they_leave_out;
+on_both_databases! { crate::trade::on_own_installation;
+    agent_of_a_cancelled_sale_never_reads_the_next_buyer,
+    new_bank_account_outdates_no_paper_of_a_car_that_has_left,
+    papers_print_the_route_of_each_car,
+    moved_car_keeps_what_describes_it,
+    second_clerk_learns_that_the_car_has_changed,
+    quantity_of_an_open_batch_follows_its_cars,
+    amendment_states_the_price_of_a_case_without_a_contract,
+    figures_count_each_sale_once_and_say_what_they_leave_out,
 }
 
 const AGENT: Party = (Role::MarketplaceAgent, "91310000MA1FL0AB1X");

@@ -9,17 +9,14 @@ use super::office::{
     CLERK, EXPORTER, OFFICER, Office, march, refusal_of, task, text, today, vin_of,
 };
 use super::yard::{DECLARATION, LICENCE, eventually, items, with_open_ended_report, yard_car};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 
-on_own_installation! {
-    postgres_in_each_run:
-        stolen_car_never_verifies_as_valid;
-    postgres_before_release:
-        officer_decides_on_a_report_that_grew_too_old_while_its_car_was_ready,
-        licence_that_was_issued_in_time_is_entered_after_the_report_grew_too_old,
-        expired_cars_can_be_settled_after_the_office_was_closed_for_twelve_days,
-        new_submission_forgets_a_planned_day_that_has_passed,
-        exported_car_is_cleared_when_its_seizure_is_lifted;
+on_both_databases! { crate::trade::on_own_installation;
+    stolen_car_never_verifies_as_valid,
+    officer_decides_on_a_report_that_grew_too_old_while_its_car_was_ready,
+    licence_that_was_issued_in_time_is_entered_after_the_report_grew_too_old,
+    expired_cars_can_be_settled_after_the_office_was_closed_for_twelve_days,
+    new_submission_forgets_a_planned_day_that_has_passed,
+    exported_car_is_cleared_when_its_seizure_is_lifted,
 }
 
 impl Office {

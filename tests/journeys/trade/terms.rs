@@ -7,18 +7,17 @@ use tongguan_access::Role;
 use super::invoices::numbered_car;
 use super::office::{CLERK, EXPORTER, Office, petrol_car, refusal_of, text, vin_of};
 use super::papers::assert_contains_all;
+use super::read_as_buyer;
 use super::shipments::lines_of;
-use super::{TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
 use crate::pdf_text::contains_text;
 
-on_own_installation! {
-    postgres_before_release:
-        ready_car_is_judged_again_for_a_new_price_and_buyer,
-        licensed_car_keeps_its_application_and_its_buyer,
-        contract_does_not_rewrite_the_invoice_of_a_car_that_left,
-        link_reaches_only_the_sale_of_its_buyer,
-        officer_cannot_permit_a_car_for_a_buyer_that_it_no_longer_has,
-        third_decimal_needs_a_currency_that_has_one;
+on_both_databases! { crate::trade::on_own_installation;
+    ready_car_is_judged_again_for_a_new_price_and_buyer,
+    licensed_car_keeps_its_application_and_its_buyer,
+    contract_does_not_rewrite_the_invoice_of_a_car_that_left,
+    link_reaches_only_the_sale_of_its_buyer,
+    officer_cannot_permit_a_car_for_a_buyer_that_it_no_longer_has,
+    third_decimal_needs_a_currency_that_has_one,
 }
 
 impl Office {

@@ -5,11 +5,10 @@ use tongguan::Settings;
 use tongguan_access::Role;
 
 use super::office::{CLERK, EXPORTER, Office, electric_car, march, refusal_of, task, today};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
+use super::{TempFolder, own_installation};
 
-on_own_installation! {
-    postgres_before_release:
-        car_that_ships_earlier_keeps_its_batch_and_gets_its_licence;
+on_both_databases! { crate::trade::on_own_installation;
+    car_that_ships_earlier_keeps_its_batch_and_gets_its_licence,
 }
 
 impl Office {

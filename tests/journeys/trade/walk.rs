@@ -20,14 +20,12 @@ use tongguan_testkit::read_number;
 use super::office::{CLERK, Office, refusal_of, text, vin_of};
 use super::outage::FlakyRegistry;
 use super::yard::{eventually, items, yard_car, yard_car_under_other_vin};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use ledger::{Ledger, LedgerCar, LedgerContract};
 use signatures::PaperStep;
 use slips::Slip;
 
-on_own_installation! {
-    postgres_before_release:
-        changed_sales_agree_with_a_ledger_and_reach_their_end;
+on_both_databases! { crate::trade::on_own_installation;
+    changed_sales_agree_with_a_ledger_and_reach_their_end,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -12,16 +12,13 @@ use tongguan_vocabulary::{Clock, ClockAndIds, Ids};
 
 use super::office::{CLERK, Office, text};
 use super::yard::{assert_page_says, eventually};
-use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::test_server::{TestServer, run_to_end, tongguan_command};
 
-on_own_installation! {
-    postgres_in_each_run:
-        theft_suspends_a_certificate_after_a_clock_that_was_eight_hours_ahead;
-    postgres_before_release:
-        morning_in_the_wrong_year_does_no_lasting_harm,
-        clock_is_corrected_while_the_program_runs,
-        cases_expire_after_a_day_of_work_if_the_year_is_right;
+on_both_databases! { crate::trade::on_own_installation;
+    theft_suspends_a_certificate_after_a_clock_that_was_eight_hours_ahead,
+    morning_in_the_wrong_year_does_no_lasting_harm,
+    clock_is_corrected_while_the_program_runs,
+    cases_expire_after_a_day_of_work_if_the_year_is_right,
 }
 
 const YEAR: Duration = Duration::days(365);

@@ -23,7 +23,8 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 26] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 27] = [
+    ("text", &[], &["tokio", "tonic", "sqlx"]),
     ("fonts", &[], &["tokio", "tonic", "sqlx"]),
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
@@ -211,8 +212,8 @@ fn check_package(package: &Package) -> Vec<Violation> {
 
     let allowed = |name: &str| match (group, crate_name) {
         ("", "tests") => true,
-        // Every crate may name a fact.
-        _ if name == "facts" => true,
+        // Every crate may name a fact, and decode a text.
+        _ if name == "facts" || name == "text" => true,
         ("services", "suite") => name != "testkit",
         ("services", service) => {
             BELOW_SERVICES.contains(&name)

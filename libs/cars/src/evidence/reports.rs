@@ -112,12 +112,6 @@ pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
     }
 }
 
-/// True if the report leaves out this item. The inspection service up to version 0.3.0 says so only in the reason.
-pub fn is_unanswered(item: &inspection::ItemResult) -> bool {
-    item.unanswered
-        .unwrap_or_else(|| item.reason == "not reported")
-}
-
 /// The kinds of earlier damage that the inspector found: `structural`, `flood` or `fire`.
 pub(super) fn reported_damage(items: &[inspection::ItemResult]) -> Vec<String> {
     use inspection::ItemVerdict::{Fail, Refer, Warn};
@@ -125,7 +119,7 @@ pub(super) fn reported_damage(items: &[inspection::ItemResult]) -> Vec<String> {
     // An item that the inspector left out can also get `Warn`. That is no sign of damage.
     items
         .iter()
-        .filter(|item| matches!(item.verdict(), Warn | Refer | Fail) && !is_unanswered(item))
+        .filter(|item| matches!(item.verdict(), Warn | Refer | Fail) && !item.unanswered())
         .filter_map(|item| FindingKind::of_unmet_item(&item.item)?.to_damage())
         .map(str::to_owned)
         .collect()

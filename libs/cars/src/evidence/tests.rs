@@ -146,7 +146,7 @@ fn history_lookup_is_not_authorised_if_the_province_has_no_data_source() {
 
 #[test]
 fn reported_damage_counts_regardless_of_the_inspectors_comment() {
-    use inspection::ItemVerdict::{Pass, Refer, Warn};
+    use inspection::ItemVerdict::{Pass, Refer};
     let damage_of = |verdict: inspection::ItemVerdict, reason: &str| {
         let item = inspection::ItemResult {
             item: "history.flood".to_owned(),
@@ -163,7 +163,6 @@ fn reported_damage_counts_regardless_of_the_inspectors_comment() {
     ] {
         assert_eq!(damage_of(Refer, note), ["flood"], "{note}");
     }
-    assert!(damage_of(Warn, "not reported").is_empty(), "a missing item");
     assert!(damage_of(Pass, "").is_empty());
 }
 

@@ -6,6 +6,7 @@ use std::io::{self, Cursor, Read as _};
 use quick_xml::escape::unescape;
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
+use tongguan_text::{Charset, decode};
 use zip::ZipArchive;
 
 use super::{FileFault, FileRefusal};
@@ -152,10 +153,7 @@ fn read_entry(archive: &mut Archive, path: &str, budget: &mut u64) -> Option<Str
     entry.take(*budget + 1).read_to_end(&mut bytes).ok()?;
     *budget = budget.checked_sub((bytes.len() as u64).max(packed_size).max(MIN_COST))?;
 
-    Some(
-        String::from_utf8(bytes)
-            .unwrap_or_else(|error| encoding_rs::GB18030.decode(error.as_bytes()).0.into_owned()),
-    )
+    Some(decode(&bytes, Charset::FromChina).text.into_owned())
 }
 
 /// The name of the entry that `location` means in the file `referrer`; `None` if it is empty or too long.

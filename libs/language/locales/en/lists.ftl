@@ -168,6 +168,7 @@ lists-xml-cut-off = it ends inside <{ $name }>; save the whole file again
 lists-xml-entities = it declares entities, which are not read; write out their texts, and remove the DOCTYPE
 lists-xml-too-deep = it has more than { $depth } elements inside each other; save only the list of cars
 lists-refused-no-headings = no row of headings was found, such as VIN, Make, First registered; the first row is: { $cells }
+lists-refused-garbled = read as { $name }, the headings are not recognised: { $cells }; save the file as "CSV UTF-8", or state its encoding with the setting encoding
 lists-refused-missing-column = no column { $needed }; the headings found are: { $headings }
 lists-refused-two-columns = two columns have the same meaning: { $first } and { $second }; keep only one
 lists-setting-unknown-column = { $name } { $heading }: the file has no such column that can be read; its headings are: { $headings }

@@ -196,6 +196,7 @@ lists-xml-cut-off = файл обрывается внутри <{ $name }>; со
 lists-xml-entities = в файле объявлены сущности, они не читаются; впишите их текст и удалите DOCTYPE
 lists-xml-too-deep = вложенность элементов больше { $depth }; сохраните только список машин
 lists-refused-no-headings = не найдена строка заголовков, например VIN, Марка, Год выпуска; первая строка: { $cells }
+lists-refused-garbled = в кодировке { $name } заголовки не распознаны: { $cells }; сохраните файл как «CSV UTF-8» или укажите кодировку в параметре encoding
 lists-refused-missing-column = нет столбца { $needed }; найденные заголовки: { $headings }
 lists-refused-two-columns = два столбца для одного поля: { $first } и { $second }; оставьте один
 lists-setting-unknown-column = { $name } { $heading }: в файле нет такого читаемого столбца; заголовки: { $headings }

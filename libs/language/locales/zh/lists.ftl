@@ -157,6 +157,7 @@ lists-xml-cut-off = 文件在 <{ $name }> 内中断；请重新保存完整的�
 lists-xml-entities = 文件声明了实体，实体不会被读取；请直接写出其内容并删除 DOCTYPE
 lists-xml-too-deep = 元素嵌套超过 { $depth } 层；请只保存车辆列表
 lists-refused-no-headings = 没有找到列名行（如车架号、品牌、上牌时间）；第一行是：{ $cells }
+lists-refused-garbled = 按{ $name }编码读取，无法识别列名：{ $cells }；请另存为“CSV UTF-8”，或用 encoding 设置指明编码
 lists-refused-missing-column = 没有“车架号”列（{ $needed }）；找到的列名：{ $headings }
 lists-refused-two-columns = { $first }和{ $second }两列含义相同；请只保留一列
 lists-setting-unknown-column = { $name } { $heading }：文件中没有可用的这一列；列名有：{ $headings }

@@ -12,6 +12,7 @@ use tongguan_vocabulary::{PartialDate, is_placeholder_vin};
 
 pub(crate) use self::amounts::StatedAmount;
 pub(crate) use self::unread::MAX_FACT_CHARS;
+use self::unread::UnreadCell;
 use crate::cars::history::StatedRestrictions;
 use crate::cars::powertrain::PowertrainWord;
 use crate::cars::row::{CarRow, CellFault, abbreviate_cell};
@@ -71,10 +72,7 @@ pub(crate) struct RowDraft<'a> {
     pub(crate) amounts: Vec<StatedAmount>,
     /// What the cells say about the powertrain in its own words.
     pub(crate) powertrains: Vec<PowertrainWord>,
-    /// Cells that were not read, each with the field that it may state.
-    unread: Vec<(&'static str, Place)>,
-    /// The fields for which a cell has several values.
-    with_several_values: Vec<(Arc<str>, Place)>,
+    unread: Vec<UnreadCell>,
     /// The power that a description of the engine gives, in kW.
     pub(crate) power_of_engine: Option<(f64, Place)>,
     /// Values that may be about something else, because no heading names their field.
@@ -100,7 +98,6 @@ impl<'a> RowDraft<'a> {
             amounts: Vec::new(),
             powertrains: Vec::new(),
             unread: Vec::new(),
-            with_several_values: Vec::new(),
             power_of_engine: None,
             guesses: Vec::new(),
             registrations_in_remarks: Vec::new(),
@@ -379,9 +376,11 @@ impl<'a> RowDraft<'a> {
     /// Warns of a cell with several values for these fields. The car is taken without them, and its answer says so.
     fn leave_fields_open(&mut self, fields: &[&str], column: &Column, text: &str, reason: String) {
         for field in fields {
-            let cell = cell_with_heading(column, text);
-            self.remember_unread_cell(field, cell.clone());
-            self.with_several_values.push(((*field).into(), cell));
+            self.unread.push(UnreadCell {
+                field: (*field).into(),
+                cell: cell_with_heading(column, text),
+                has_several_values: true,
+            });
         }
         self.row
             .warnings

@@ -6,19 +6,21 @@ mod workbooks;
 use std::path::Path;
 use std::sync::Arc;
 
-use encoding_rs::UTF_8;
 use tongguan_language::text;
+use tongguan_text::{Charset, UTF_8};
 
-use self::headings::{HeadingsAndFirstRows, best_heading_score, read_first_records};
+use self::headings::{
+    HeadingsAndFirstRows, abbreviate_headings, best_heading_score, read_first_records,
+};
 use self::workbooks::open_workbook;
 use crate::cars::list::{CarRecords, List};
 use crate::cars::outside_text::OutsideText;
 use crate::columns::feed::Feed;
-use crate::columns::heading::is_known_heading;
 use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
 use crate::columns::{ColumnLookup, TableOrigin, dealer_lines, dealer_text};
 use crate::error::ListError;
+use crate::formats::encoding::charset_for_user;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::{ListSource, TextStatistics, Upload};
 use crate::formats::record_reader::RecordReader;
@@ -106,9 +108,13 @@ fn open_any_format(input: &ListSource, lookup: ColumnLookup) -> Result<List, Lis
 
 /// Opens a text file as a feed in JSON or XML or, failing that, as CSV with the delimiter that fits best.
 fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError> {
-    let statistics = input.detect_encoding_and_count_lines(is_known_heading)?;
+    let options = lookup.options;
+    let charset = options
+        .encoding
+        .map_or(charset_for_user(options.language), Charset::Stated);
+    let statistics = input.survey_text(charset)?;
     if let Some(feed) = Feed::open(input, statistics, lookup)? {
-        return open_feed(feed, lookup);
+        return open_feed(feed, statistics, lookup);
     }
     input.reserve_memory(statistics.longest_line * MEMORY_PER_BYTE_OF_RECORD)?;
     if statistics.lines > MAX_ROWS {
@@ -124,15 +130,12 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
         head = read_first_records(&mut records)?;
     }
 
-    let start = HeadingsAndFirstRows::find_headings(lookup, head, &mut notes)?;
-
-    if statistics.encoding != UTF_8 {
-        let name = statistics.encoding.name().to_uppercase();
-        notes.add(
-            "encoding",
-            text!(notes.language, "lists-note-encoding", name = name),
-        );
+    let mut start = HeadingsAndFirstRows::find_headings(lookup, head, &mut notes);
+    if statistics.is_guessed {
+        start = refuse_garbled_headings(start, statistics, &notes);
     }
+    let start = start?;
+    note_encoding(&mut notes, statistics);
 
     start.into_list(
         CarRecords::Table(records),
@@ -141,6 +144,41 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
         statistics.lines,
         TableOrigin::Text,
     )
+}
+
+/// A guessed code page must give a known heading outside ASCII, if there is such a heading. Otherwise a wrong guess would
+/// leave only the column `VIN`, and the cars would get answers without their remarks.
+fn refuse_garbled_headings(
+    start: Result<HeadingsAndFirstRows, ListError>,
+    statistics: TextStatistics,
+    notes: &ListNotes,
+) -> Result<HeadingsAndFirstRows, ListError> {
+    let (found, proposals) = match start {
+        Ok(start) if start.columns.knows_no_heading_outside_ascii() => {
+            (abbreviate_headings(&start.columns), Vec::new())
+        }
+        Err(ListError::NoHeadings {
+            found, proposals, ..
+        }) => (found, proposals),
+        other => return other,
+    };
+
+    Err(ListError::Garbled {
+        language: notes.language,
+        encoding: statistics.encoding.name(),
+        found,
+        proposals,
+    })
+}
+
+fn note_encoding(notes: &mut ListNotes, statistics: TextStatistics) {
+    if statistics.encoding != UTF_8 {
+        let name = statistics.encoding.name();
+        notes.add(
+            "encoding",
+            text!(notes.language, "lists-note-encoding", name = name),
+        );
+    }
 }
 
 /// All records of a text that is no table. Cars that are to be stored need a table.
@@ -203,10 +241,15 @@ fn detect_delimiter(
 }
 
 /// Opens the objects of a feed as a table.
-fn open_feed(mut feed: Feed, lookup: ColumnLookup) -> Result<List, ListError> {
+fn open_feed(
+    mut feed: Feed,
+    statistics: TextStatistics,
+    lookup: ColumnLookup,
+) -> Result<List, ListError> {
     let columns = feed.columns(lookup);
     let mut notes = ListNotes::new(lookup.options.language.unwrap_or(columns.detect_language()));
     feed.note_omitted_parts(&mut notes);
+    note_encoding(&mut notes, statistics);
 
     let lines = feed.count();
     let ahead = feed.next_record()?.into_iter().collect();
@@ -247,5 +290,5 @@ fn check_record_count(input: &ListSource, statistics: TextStatistics) -> Result<
 
 /// Reads a text file in any encoding that lists may have.
 pub fn read_text(path: &Path) -> Result<String, ListError> {
-    ListSource::Path(path.to_owned()).read_text(is_known_heading)
+    ListSource::Path(path.to_owned()).read_text(Charset::Unknown)
 }

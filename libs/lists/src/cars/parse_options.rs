@@ -1,6 +1,7 @@
 //! Reads the settings of a caller, and refuses those that cannot be right for any file.
 
 use tongguan_language::{Language, text};
+use tongguan_text::Encoding;
 
 use crate::cars::defaults::ListDefault;
 use crate::columns::options::{ColumnMapping, ColumnUnit, Options, StatedDefault};
@@ -13,7 +14,7 @@ use crate::values::spelling::normalize;
 
 impl Options {
     /// The names of the settings.
-    pub const NAMES: [&str; 5] = ["key", "column", "unit", "default", "sheets"];
+    pub const NAMES: [&str; 6] = ["key", "column", "unit", "default", "sheets", "encoding"];
 
     /// Reads settings from pairs of a name and a value. The error lists every wrong setting.
     pub fn parse<N: AsRef<str>, V: AsRef<str>>(
@@ -63,6 +64,12 @@ impl Options {
             "key" => self.key = Some(value.to_owned()),
             "sheets" if value.eq_ignore_ascii_case("all") => self.reads_all_sheets = true,
             "sheets" => return Err(syntax_hint("sheets all")),
+            "encoding" => {
+                let encoding = Encoding::for_label_no_replacement(value.as_bytes());
+                self.encoding = Some(
+                    encoding.ok_or_else(|| syntax_hint("encoding GBK | windows-1251 | UTF-8"))?,
+                );
+            }
             "column" => {
                 let (heading, target) = trim_non_empty_pair(value.rsplit_once('='))
                     .ok_or_else(|| syntax_hint("column HEADING=FIELD"))?;

@@ -546,7 +546,6 @@ fn has_one_object_a_line(text: &str) -> bool {
 /// True if a JSON text is a list of cars: an array, JSON lines, cars inside an object, or a car in the format of a feed. One
 /// object of facts is not. A text that the reader refuses with a better reason than a parser would counts as a list.
 pub fn is_json_list(text: &str) -> bool {
-    let text = text.trim_start_matches('\u{feff}');
     if is_script(text) || check_size_of_values(text, Values::All).is_err() {
         return true;
     }

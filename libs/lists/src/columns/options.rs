@@ -18,6 +18,8 @@ pub struct Options {
     pub format_setting: Option<SettingFormat>,
     pub(crate) key: Option<String>,
     pub(crate) reads_all_sheets: bool,
+    /// The encoding of a text file; `None` if the reader is to find it.
+    pub(crate) encoding: Option<&'static tongguan_text::Encoding>,
     pub(crate) mappings: Vec<ColumnMapping>,
     pub(crate) units: Vec<ColumnUnit>,
     pub(crate) defaults: Vec<StatedDefault>,

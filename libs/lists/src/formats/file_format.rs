@@ -1,7 +1,7 @@
 //! Tells workbooks from texts by their first bytes, and refuses files that are neither a table nor a feed.
 
-use encoding_rs::{Encoding, UTF_8};
 use quick_xml::events::Event;
+use tongguan_text::{Charset, UTF_8, decode};
 
 use crate::error::ListError;
 use crate::formats::json::is_script;
@@ -41,8 +41,8 @@ impl FileFormat {
             return unsupported("a picture");
         }
 
-        let encoding = Encoding::for_bom(first_bytes).map_or(UTF_8, |(encoding, _)| encoding);
-        let (text, _) = encoding.decode_with_bom_removal(first_bytes);
+        // Only markup is looked at, which is ASCII.
+        let text = decode(first_bytes, Charset::Stated(UTF_8)).text;
         let text = text.trim_start().to_ascii_lowercase();
         if is_script(&text) {
             return Err(ListError::Script);

@@ -8,7 +8,6 @@ use crate::commercial::issued_as;
 use crate::content::{draft, print_lines};
 use crate::pdf_text::{contains_text, extract_lines};
 use crate::sample::{consignment, consignment_with, vin};
-use crate::templates::library_with;
 
 fn draft_with(kind: Kind, cars: usize, changes: &[(&'static str, &str)]) -> Draft {
     let cars = consignment_with(cars, |_, values| {
@@ -236,35 +235,6 @@ fn amounts_have_the_decimals_of_their_currency() {
             .en
             .contains("JPY has 0 decimals")
     );
-}
-
-#[test]
-fn templates_of_21ef3525_bring_back_its_headings() {
-    let library = library_with(&[
-        (
-            "templates/invoice.yaml",
-            include_str!("../../earlier/21ef3525/templates/invoice.yaml"),
-        ),
-        (
-            "templates/packing-list.yaml",
-            include_str!("../../earlier/21ef3525/templates/packing-list.yaml"),
-        ),
-        (
-            "templates/customs-declaration.yaml",
-            include_str!("../../earlier/21ef3525/templates/customs-declaration.yaml"),
-        ),
-        (
-            "templates/dangerous-goods.yaml",
-            include_str!("../../earlier/21ef3525/templates/dangerous-goods.yaml"),
-        ),
-    ])
-    .unwrap();
-
-    let [invoice, packing_list] = [Kind::Invoice, Kind::PackingList]
-        .map(|kind| library.draft_paper(&consignment(1), kind, ""));
-
-    assert!(prints(&invoice, "Used vehicle: brand, model"));
-    assert!(prints(&packing_list, "BYD472QA-S326000"));
 }
 
 #[test]

@@ -27,8 +27,8 @@ impl IdempotentRequest {
         for (request, answer) in claims {
             if let Some(full_key) = request.key() {
                 let response = serialise_response(answer)?;
-                let (text, packed) = request.encode_response(&response)?;
-                rows.push((full_key, *request, text.into_owned(), packed));
+                let (text, packed) = super::encode_response(&response)?;
+                rows.push((full_key, *request, text.to_owned(), packed));
             }
         }
         // Sorted in the order of the index, so that two writers never wait for each other.

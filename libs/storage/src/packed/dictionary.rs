@@ -12,7 +12,7 @@ use zstd::zstd_safe::{CDict, DDict};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Dictionary {
-    /// Records of all kinds. The only dictionary of [`StorageFormat::Packed`](crate::StorageFormat::Packed).
+    /// Records of all kinds. The only dictionary of the earlier storage format `packed`.
     General = 1,
     /// Cases, their journals, and licence batches.
     Case = 2,

@@ -5,17 +5,14 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use sqlx::types::Json;
 use tongguan_storage::{
-    Column, Database, Dictionary, On, Packed, PushRows as _, StorageFormat, build_query,
-    decode_record, execute, migrate, on, records, transaction,
+    Column, Database, Dictionary, On, Packed, PushRows as _, RecordColumns, build_query,
+    decode_record, execute, on, records, transaction,
 };
 use tongguan_testkit::on_every_database;
 use uuid::Uuid;
 
-use crate::fixtures::migrations;
-
 on_every_database! { crate::fixtures::migrations();
     records_in_every_storage_format_can_be_read_and_shown_as_json,
-    only_a_new_database_uses_the_packed_format_by_default,
 }
 
 async fn records_in_every_storage_format_can_be_read_and_shown_as_json(db: Database) {
@@ -28,14 +25,16 @@ async fn records_in_every_storage_format_can_be_read_and_shown_as_json(db: Datab
     execute!(&db, |pool| sqlx::query(create).execute(pool)).unwrap();
     let ids = [1, 2, 3].map(Uuid::from_u128);
     let papers = ids.map(|id| json!({ "owner": "新疆霍城", "of": id, "pages": [1, 2.5] }));
-    for ((id, paper), form) in ids.iter().zip(&papers).zip([
-        StorageFormat::Json,
-        StorageFormat::Packed,
-        StorageFormat::Compact,
-    ]) {
-        let columns = form
-            .encode_columns(Dictionary::Papers, [paper].into_iter())
-            .unwrap();
+    let packed = |dictionary, paper| RecordColumns::encode_many(dictionary, [paper].into_iter());
+    let formats = [
+        [
+            Column::Json(vec![papers[0].to_string().into()]),
+            Column::MaybeBytes(vec![None]),
+        ],
+        packed(Dictionary::General, &papers[1]).unwrap(),
+        packed(Dictionary::Papers, &papers[2]).unwrap(),
+    ];
+    for (id, columns) in ids.iter().zip(formats) {
         let written: tongguan_storage::Result<u64> =
             transaction!(db, tongguan_storage::Error, |tx| {
                 build_query!(
@@ -70,31 +69,4 @@ async fn records_in_every_storage_format_can_be_read_and_shown_as_json(db: Datab
     let none = records::find_rows(&db, "papers", "nobody").await.unwrap();
     assert_eq!(none, Some(Vec::new()));
     assert_eq!(records::find_rows(&db, "no_such", "x").await.unwrap(), None);
-}
-
-async fn only_a_new_database_uses_the_packed_format_by_default(db: Database) {
-    assert_eq!(
-        StorageFormat::read_from(&db).await.unwrap(),
-        StorageFormat::Compact
-    );
-    // Simulate the databases of earlier versions.
-    const BEFORE_COMPACT: &str = "delete from record_forms where name = 'compact'";
-    execute!(&db, |pool| sqlx::query(BEFORE_COMPACT).execute(pool)).unwrap();
-    migrate(&db, &migrations()).await.unwrap();
-    assert_eq!(
-        StorageFormat::read_from(&db).await.unwrap(),
-        StorageFormat::Packed
-    );
-    const EARLIER: &str = "delete from record_forms";
-    execute!(&db, |pool| sqlx::query(EARLIER).execute(pool)).unwrap();
-    migrate(&db, &migrations()).await.unwrap();
-    assert_eq!(
-        StorageFormat::read_from(&db).await.unwrap(),
-        StorageFormat::Json
-    );
-    StorageFormat::switch_to_newest(&db).await.unwrap();
-    assert_eq!(
-        StorageFormat::read_from(&db).await.unwrap(),
-        StorageFormat::Compact
-    );
 }

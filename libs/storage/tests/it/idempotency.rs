@@ -1,7 +1,7 @@
 //! Stored answers are found by their keys alone.
 
 use time::OffsetDateTime;
-use tongguan_storage::{Database, Error, IdempotentRequest, StorageFormat, execute, transaction};
+use tongguan_storage::{Database, Error, IdempotentRequest, execute, transaction};
 use tongguan_testkit::on_every_database;
 use tongguan_vocabulary::Tenant;
 
@@ -15,7 +15,6 @@ async fn response_is_found_by_its_key_and_a_corrupt_one_is_an_error(db: Database
     let answers = ["short".to_owned(), "long".repeat(100)];
     for (key, answer) in ["1", "2"].into_iter().zip(&answers) {
         let once = IdempotentRequest::new(&acme, "Say", key, b"", OffsetDateTime::UNIX_EPOCH);
-        let once = once.with_format(StorageFormat::Packed);
         let claimed: Result<Option<String>, Error> =
             transaction!(db, Error, |tx| { once.claim(tx, answer).await });
         assert_eq!(claimed.unwrap(), None);

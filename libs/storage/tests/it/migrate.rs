@@ -2,13 +2,12 @@
 
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 use sqlx::{AssertSqlSafe, SqlSafeStr as _};
-use tongguan_storage::{Config, Database, Migrations, StorageFormat, connect, execute, migrate};
+use tongguan_storage::{Config, Database, Migrations, connect, execute, migrate};
 use tongguan_testkit::databases::postgres_url;
 use tongguan_testkit::on_every_database;
 
 on_every_database! { crate::migrate::version(1);
     previous_version_starts_on_a_newer_schema,
-    upgraded_database_compresses_records_only_after_the_operator_confirms,
 }
 
 /// Returns the migrations of a made-up service up to a version; each version adds a table.
@@ -38,34 +37,6 @@ async fn previous_version_starts_on_a_newer_schema(db: Database) {
     const KEEP: &str = "insert into added_3 (word) values ('kept')";
     execute!(&db, |pool| sqlx::query(KEEP).execute(pool)).unwrap();
     assert_eq!(migrate(&db, &version(3)).await.unwrap(), [9999]);
-}
-
-async fn upgraded_database_compresses_records_only_after_the_operator_confirms(db: Database) {
-    assert_eq!(
-        StorageFormat::read_from(&db).await.unwrap(),
-        StorageFormat::Compact,
-        "a new database"
-    );
-    // Simulate the database of the version before the migration.
-    for undo in [
-        "drop table record_forms",
-        "alter table idempotency drop column packed",
-        "delete from _house_migrations where version between 6 and 8",
-    ] {
-        execute!(&db, |pool| sqlx::query(undo).execute(pool)).unwrap();
-    }
-    migrate(&db, &version(1)).await.unwrap();
-    assert_eq!(
-        StorageFormat::read_from(&db).await.unwrap(),
-        StorageFormat::Json
-    );
-    for _ in 0..2 {
-        StorageFormat::switch_to_newest(&db).await.unwrap();
-        assert_eq!(
-            StorageFormat::read_from(&db).await.unwrap(),
-            StorageFormat::Compact
-        );
-    }
 }
 
 #[tokio::test]

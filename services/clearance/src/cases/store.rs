@@ -45,9 +45,7 @@ use std::sync::Arc;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use time::OffsetDateTime;
-use tongguan_storage::{
-    Database, IdempotentRequest, Result, StorageFormat, build_query, chunks, on, push_list,
-};
+use tongguan_storage::{Database, IdempotentRequest, Result, build_query, chunks, on, push_list};
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 use uuid::Uuid;
 
@@ -142,7 +140,7 @@ pub(crate) use answer_once;
 /// A change to a case. It must be pure, because it runs again after a conflict with another writer.
 pub(crate) type CaseChange<'a> = &'a (dyn Fn(&mut Case) -> Result<AuditEvent, Error> + Send + Sync);
 
-/// The SQL of cases. The stores of the other features are built from it, so that all share its database and storage format.
+/// The SQL of cases. The stores of the other features are built from it, so that all share its database.
 #[derive(Clone)]
 pub(crate) struct CaseStore {
     pub(crate) db: Database,
@@ -150,8 +148,6 @@ pub(crate) struct CaseStore {
     is_real_issuer: bool,
     /// The authorities that decide between two tenants that claim one car; empty if none works here.
     authorities: Arc<[Tenant]>,
-    /// The storage format of large records.
-    pub(crate) format: StorageFormat,
 }
 
 impl CaseStore {
@@ -160,14 +156,7 @@ impl CaseStore {
             db,
             is_real_issuer: false,
             authorities: Arc::default(),
-            format: StorageFormat::default(),
         }
-    }
-
-    /// Uses the database's own storage format for large records.
-    pub(crate) async fn detect_storage_format(self) -> Result<Self> {
-        let format = StorageFormat::read_from(&self.db).await?;
-        Ok(Self { format, ..self })
     }
 
     /// Tells the store whether the issuer's keys are real. If so, simulated certificates block no export.
@@ -201,7 +190,7 @@ impl CaseStore {
             let mut writes = vec![CaseWrite::new(&context.tenant, &mut tracked, &lines)];
             let outlines = vec![CaseOutline::of_new_case(case, None)];
             let sales = sales::choose_sales(tx, &context.tenant, outlines).await?;
-            write::insert_cases(tx, self.format, context, &mut writes, &sales).await?;
+            write::insert_cases(tx, context, &mut writes, &sales).await?;
             if writes.is_empty() {
                 return Err(Error::CaseOpen { vin: case.vin });
             }
@@ -258,7 +247,7 @@ impl CaseStore {
                 file_owners::register_file_owners(tx, &context.tenant, &[&tracked.case]).await?;
             }
 
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
+            write_case(tx, context, &mut tracked, event, None).await?;
             to_result(tracked.case)
         })
     }

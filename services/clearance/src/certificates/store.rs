@@ -22,8 +22,8 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use tongguan_certificate::{Certificate, Digest};
 use tongguan_storage::{
-    self as storage, Column, Database, IdempotentRequest, Instant, PushRows as _, Result,
-    StorageFormat, Tx, build_query, chunks_for_bulk_insert, execute, on,
+    self as storage, Column, Database, IdempotentRequest, Instant, PushRows as _, Result, Tx,
+    build_query, chunks_for_bulk_insert, execute, on,
 };
 use tongguan_vocabulary::{PartialDate, Tenant, day_in_china};
 use uuid::Uuid;
@@ -76,12 +76,10 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 impl IssuedCertificate {
-    /// Returns a copy for the `body` column, without the COSE envelope. The record is left out too, because the envelope contains
-    /// it, except in the JSON format that earlier versions read.
-    fn to_stored_body(&self, format: StorageFormat, record: impl FnOnce() -> Value) -> Self {
-        let stores_record = format == StorageFormat::Json;
+    /// Returns a copy for the `body` column, without the COSE envelope and the record that it contains.
+    fn to_stored_body(&self) -> Self {
         Self {
-            record: stores_record.then(record).unwrap_or_default(),
+            record: Value::Null,
             cose: Vec::new(),
             ..self.clone()
         }
@@ -266,7 +264,6 @@ pub(crate) type CaseAndCertificateChange<'a> = &'a (
 #[derive(Clone)]
 pub(crate) struct CertificateStore {
     db: Database,
-    format: StorageFormat,
     case_store: CaseStore,
 }
 
@@ -274,7 +271,6 @@ impl CertificateStore {
     pub(crate) fn new(case_store: &CaseStore) -> Self {
         Self {
             db: case_store.db.clone(),
-            format: case_store.format,
             case_store: case_store.clone(),
         }
     }
@@ -303,9 +299,9 @@ impl CertificateStore {
                 if is_reservation_or_use(before, &issued.state) {
                     ensure_released(tx).await?;
                 }
-                event = event.with_saved(save_certificate(tx, self.format, context, issued).await?);
+                event = event.with_saved(save_certificate(tx, context, issued).await?);
             }
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
+            write_case(tx, context, &mut tracked, event, None).await?;
             tracked.case
         })
     }
@@ -325,9 +321,8 @@ impl CertificateStore {
                 .ok_or(Error::CertificateNotFound { id })?;
 
             let event = change(&mut issued, &mut tracked.case)?;
-            let event =
-                event.with_saved(save_certificate(tx, self.format, context, &issued).await?);
-            write_case(tx, self.format, context, &mut tracked, event, Some(claim)).await
+            let event = event.with_saved(save_certificate(tx, context, &issued).await?);
+            write_case(tx, context, &mut tracked, event, Some(claim)).await
         })
     }
 
@@ -360,9 +355,8 @@ impl CertificateStore {
             let (mut tracked, mut issued) =
                 lock_case_and_certificate(tx, &context.tenant, id).await?;
             let event = change(&mut issued, &mut tracked.case)?;
-            let event =
-                event.with_saved(save_certificate(tx, self.format, context, &issued).await?);
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
+            let event = event.with_saved(save_certificate(tx, context, &issued).await?);
+            write_case(tx, context, &mut tracked, event, None).await?;
             issued
         })
     }
@@ -450,7 +444,6 @@ fn is_reservation_or_use(before: &str, after: &CertificateState) -> bool {
 /// says about it. Fails if its row does not exist.
 pub(crate) async fn save_certificate(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     issued: &IssuedCertificate,
 ) -> Result<SavedCertificate, Error> {
@@ -472,9 +465,7 @@ pub(crate) async fn save_certificate(
         .bind(issued.id)
         .bind(issued.state.as_str())
         .bind(issued.is_live())
-        .bind(Json(
-            issued.to_stored_body(format, || issued.record.clone())
-        ))
+        .bind(Json(issued.to_stored_body()))
         .bind(issued.cose.as_slice())
         .bind(Instant(context.at))
         .execute(&mut **connection))?;
@@ -492,7 +483,6 @@ pub(crate) async fn save_certificate(
 /// Inserts newly issued certificates as live and at version 1, many per statement.
 pub(super) async fn insert_certificates(
     tx: &mut Tx,
-    format: StorageFormat,
     at: OffsetDateTime,
     certificates: &[(&Tenant, &SignedCertificate)],
 ) -> Result<()> {
@@ -502,7 +492,7 @@ pub(super) async fn insert_certificates(
                created_at, updated_at) ";
     for chunk in chunks_for_bulk_insert(tx, certificates) {
         let issued = || chunk.iter().map(|(_, signed)| &signed.issued);
-        let bodies = serialise_certificates(format, chunk)?;
+        let bodies = serialise_certificates(chunk)?;
 
         build_query!(&mut *tx, INSERT, |query| {
             query.push_rows(vec![
@@ -526,15 +516,12 @@ pub(super) async fn insert_certificates(
 
 /// Serialises certificates for the `body` column.
 fn serialise_certificates(
-    format: StorageFormat,
     certificates: &[(&Tenant, &SignedCertificate)],
 ) -> Result<Column<'static>> {
     certificates
         .iter()
         .map(|(_, signed)| {
-            let body = signed
-                .issued
-                .to_stored_body(format, || record_as_json(&signed.certificate));
+            let body = signed.issued.to_stored_body();
             serde_json::to_string(&body).map(Cow::Owned)
         })
         .collect::<Result<_, _>>()

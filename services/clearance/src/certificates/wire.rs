@@ -40,9 +40,7 @@ pub(crate) use border::{
     decode_arrival_to_take_back, decode_certificate_filter, decode_declaration_correction,
     decode_import_report, decode_undo_use, encode_found_certificates,
 };
-pub(crate) use exits::{
-    decode_deregistration, decode_exit, decode_exit_correction, decode_exit_to_take_back,
-};
+pub(crate) use exits::{decode_exit, decode_exit_correction, decode_exit_to_take_back};
 pub(crate) use verified::{
     decode_arrival, decode_manifest, decode_verify_request, encode_manifest, encode_verification,
 };

@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use tokio::sync::Notify;
 use tongguan_access::Caller;
+use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
@@ -44,7 +45,8 @@ impl Licences {
     pub(crate) async fn create_batch(
         &self,
         caller: &Caller,
-        (request_id, request): (String, NewBatch),
+        request_id: &str,
+        request: NewBatch,
     ) -> Result<Batch, Error> {
         let exporter = caller
             .organisation
@@ -53,19 +55,17 @@ impl Licences {
                 exporter: "of the batch".to_owned(),
             })?;
         let context = self.callers.change_context(caller);
-        let idempotency =
-            self.callers
-                .idempotent_request(caller, "CreateLicenceBatch", &request_id, &request);
 
         let batch = Batch::open(
             self.ids.next(),
             exporter,
             request.commodity_code,
             request.destination,
-            request.declared_quantity,
+            request.cases.len() as u32,
             context.at,
         );
 
+        let idempotency = self.key_of_formed_batch(caller, request_id, batch.id);
         let cases = request.cases;
         let change = |batch: &mut Batch, cases: &mut [Case]| {
             add_visible_cases_to_batch(caller, batch, cases)
@@ -74,6 +74,27 @@ impl Licences {
         self.store
             .create_batch(&idempotency, &context, &batch, &cases, &change)
             .await
+    }
+
+    /// The batch as it was created, if an earlier call with this request id created it.
+    pub(crate) async fn find_formed_batch(
+        &self,
+        caller: &Caller,
+        request_id: &str,
+        batch_id: Uuid,
+    ) -> Result<Option<Batch>, Error> {
+        let key = self.key_of_formed_batch(caller, request_id, batch_id);
+        Ok(key.find_answer(&self.case_store.db).await?)
+    }
+
+    fn key_of_formed_batch(
+        &self,
+        caller: &Caller,
+        request_id: &str,
+        batch_id: Uuid,
+    ) -> IdempotentRequest {
+        self.callers
+            .idempotent_part(caller, "FormLicenceBatch", request_id, batch_id)
     }
 
     /// Adds cases to an open licence batch of the caller. If one of them cannot join, none is added.

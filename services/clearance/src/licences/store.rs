@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 
 use sqlx::types::Json;
 use tongguan_storage::{
-    Database, Dictionary, IdempotentRequest, Instant, Packed, RecordColumns, Result, StorageFormat,
-    Tx, decode_record, execute, locking, on,
+    Database, Dictionary, IdempotentRequest, Instant, Packed, RecordColumns, Result, Tx,
+    decode_record, execute, locking, on,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -31,12 +31,6 @@ const SELECT_BATCH: &str = "
 /// The two columns of a batch, of which one is null.
 type BatchColumns = (Option<Json<Batch>>, Option<Packed<Batch>>);
 
-fn encode_batch(format: StorageFormat, batch: &Batch) -> Result<RecordColumns> {
-    format
-        .compact_or_json()
-        .encode_record(Dictionary::Case, batch)
-}
-
 /// A change to a batch and its cases. Returns the event for the changed cases, or `None` if no case changes.
 pub(crate) type BatchChange<'a> =
     &'a (dyn Fn(&mut Batch, &mut [Case]) -> Result<Option<AuditEvent>, Error> + Send + Sync);
@@ -45,7 +39,6 @@ pub(crate) type BatchChange<'a> =
 #[derive(Clone)]
 pub(crate) struct LicenceStore {
     db: Database,
-    format: StorageFormat,
     case_store: CaseStore,
 }
 
@@ -53,7 +46,6 @@ impl LicenceStore {
     pub(crate) fn new(case_store: &CaseStore) -> Self {
         Self {
             db: case_store.db.clone(),
-            format: case_store.format,
             case_store: case_store.clone(),
         }
     }
@@ -77,16 +69,16 @@ impl LicenceStore {
                 version: 1,
                 ..batch.clone()
             };
-            apply_batch_changes(tx, self.format, context, &mut batch, cases, &[change]).await?;
+            apply_batch_changes(tx, context, &mut batch, cases, &[change]).await?;
 
-            let record = encode_batch(self.format, &batch)?;
+            let record = RecordColumns::encode(Dictionary::Case, &batch)?;
             execute!(&mut *tx, |connection| sqlx::query(INSERT)
                 .bind(context.tenant.as_str())
                 .bind(batch.id)
                 .bind(&batch.exporter)
                 .bind(&record.text)
                 .bind(Instant(context.at))
-                .bind(record.packed.as_deref())
+                .bind(record.packed.as_slice())
                 .execute(&mut **connection))?;
 
             batch
@@ -119,8 +111,8 @@ impl LicenceStore {
             let mut batch = read_batch(tx, &context.tenant, id, true)
                 .await?
                 .ok_or(Error::BatchNotFound { id })?;
-            apply_batch_changes(tx, self.format, context, &mut batch, cases, changes).await?;
-            save_batch(tx, self.format, context, &mut batch).await?;
+            apply_batch_changes(tx, context, &mut batch, cases, changes).await?;
+            save_batch(tx, context, &mut batch).await?;
             batch
         });
 
@@ -174,7 +166,6 @@ pub(crate) async fn read_batch(
 /// and after a deadlock one transaction starts again.
 pub(crate) async fn record_customs_clearance(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     id: Uuid,
     declaration: &str,
@@ -191,7 +182,7 @@ pub(crate) async fn record_customs_clearance(
         })?;
 
     if cleared {
-        save_batch(tx, format, context, &mut batch).await?;
+        save_batch(tx, context, &mut batch).await?;
     }
     Ok(())
 }
@@ -199,7 +190,6 @@ pub(crate) async fn record_customs_clearance(
 /// Changes a batch and its cases in steps. Each case is read and written once, with an audit line for each step that concerned it.
 async fn apply_batch_changes(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     batch: &mut Batch,
     added_cases: &[Uuid],
@@ -259,13 +249,12 @@ async fn apply_batch_changes(
         .filter(|(_, lines)| !lines.is_empty())
         .map(|(tracked, lines)| CaseWrite::new(&context.tenant, tracked, lines))
         .collect();
-    write_cases(tx, format, context, &mut writes).await
+    write_cases(tx, context, &mut writes).await
 }
 
 /// Stores a changed licence batch as its next version.
 pub(crate) async fn save_batch(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     batch: &mut Batch,
 ) -> Result<(), Error> {
@@ -277,7 +266,7 @@ pub(crate) async fn save_batch(
 
     batch.version += 1;
     batch.updated_at = context.at;
-    let record = encode_batch(format, batch)?;
+    let record = RecordColumns::encode(Dictionary::Case, batch)?;
     let number = batch
         .licence
         .as_ref()
@@ -296,7 +285,7 @@ pub(crate) async fn save_batch(
         .bind(batch.version as i64)
         .bind(&record.text)
         .bind(Instant(batch.updated_at))
-        .bind(record.packed.as_deref())
+        .bind(record.packed.as_slice())
         .bind(vouched_for)
         .bind(batch.returned.is_some())
         .execute(&mut **connection))?;

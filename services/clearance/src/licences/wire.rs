@@ -7,11 +7,10 @@ use tongguan_vocabulary::{Clock, FieldFault, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::Case;
-use crate::cases::wire::requests::is_commodity_code;
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::domain::{Batch, BatchState, BatchWarning, LicenceScheduleLine, MAX_VEHICLES};
 use crate::licences::service::requests::{
-    AddToBatchRequest, BatchStepRequest, LicenceInput, NewBatch, RecordLicenceRequest,
+    AddToBatchRequest, BatchStepRequest, LicenceInput, RecordLicenceRequest,
 };
 use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_licence_number};
 use crate::wire::{
@@ -20,40 +19,6 @@ use crate::wire::{
 };
 
 const MAX_ISSUER_CHARS: usize = 200;
-
-pub(crate) fn decode_create_batch(
-    message: pb::CreateLicenceBatchRequest,
-) -> Result<(String, NewBatch), Invalid> {
-    let mut violations = Violations::default();
-    let request_id = decode_request_id(&mut violations, message.request_id);
-    let destination = violations.parse("destination", &message.destination);
-    violations.check(
-        is_commodity_code(&message.commodity_code),
-        "commodity_code",
-        || FieldFault::invalid_commodity_code("is not ten digits"),
-    );
-    let quantity = message.declared_quantity;
-    violations.check(
-        (1..=MAX_VEHICLES as u32).contains(&quantity),
-        "declared_quantity",
-        || {
-            FieldFault::out_of_range(
-                1,
-                MAX_VEHICLES,
-                format!("is {quantity}, a batch declares 1 to {MAX_VEHICLES} vehicles"),
-            )
-        },
-    );
-    let cases = decode_case_ids(&mut violations, &message.case_ids);
-
-    let batch = destination.map(|destination| NewBatch {
-        commodity_code: message.commodity_code,
-        destination,
-        declared_quantity: quantity,
-        cases,
-    });
-    Ok((request_id, violations.finish_with(batch)?))
-}
 
 pub(crate) fn decode_add_to_batch(
     message: pb::AddToLicenceBatchRequest,

@@ -35,8 +35,8 @@ pub(crate) struct ActiveRulePack {
 
 /// The signs by which a loss of rule packs is noticed.
 pub(crate) struct PublicationCount {
-    /// How many publications were ever confirmed; `None` if the peer does not say.
-    pub(crate) confirmed: Option<u64>,
+    /// How many publications were ever confirmed.
+    pub(crate) confirmed: u64,
     /// True if the peer knows of a loss that is not acknowledged.
     pub(crate) has_lost_data: bool,
 }
@@ -106,7 +106,7 @@ impl PeerClients {
         self.list_packs(tenant, false).await
     }
 
-    /// The number of confirmed publications of rule packs; `None` from version 0.6.0.
+    /// The number of confirmed publications of rule packs.
     pub(crate) async fn count_publications(
         &self,
         tenant: &Tenant,
@@ -123,7 +123,7 @@ impl PeerClients {
             .map_err(map_peer_error("destinations"))?;
         let page = page.into_inner();
         Ok(PublicationCount {
-            confirmed: page.confirmed_publications,
+            confirmed: page.confirmed_publications(),
             has_lost_data: page.has_lost_data,
         })
     }

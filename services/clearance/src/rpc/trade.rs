@@ -441,7 +441,10 @@ impl ExportTrade for TradeHandlers {
             batches.push(self.read_batch(&caller, decode_id("batch_id", id)?).await?);
         }
 
-        let formed = self.service.group_cars_into_batches(&caller, ids).await?;
+        let formed = self
+            .service
+            .group_cars_into_batches(&caller, &request.request_id, ids)
+            .await?;
         let formed = cars::encode_created_batches(formed, &self.service.clock);
         let results = open.finish(formed.results, &formed.batches).await?;
         batches.extend(formed.batches);

@@ -3,7 +3,7 @@
 pub(crate) mod amendment;
 mod erasure;
 
-use tongguan_storage::{self as storage, Database, Result, StorageFormat, Tx};
+use tongguan_storage::{self as storage, Database, Result, Tx};
 use tongguan_vocabulary::Ids;
 use uuid::Uuid;
 
@@ -78,7 +78,6 @@ pub(crate) enum ChangedSale {
 /// The SQL that changes a sale.
 pub(crate) struct SaleStore {
     db: Database,
-    format: StorageFormat,
     trade: TradeStore,
     supervision: SupervisionStore,
     ids: Ids,
@@ -88,7 +87,6 @@ impl SaleStore {
     pub(crate) fn new(case_store: &CaseStore, ids: Ids) -> Self {
         Self {
             db: case_store.db.clone(),
-            format: case_store.format,
             trade: TradeStore::new(case_store),
             supervision: SupervisionStore::new(case_store),
             ids,
@@ -105,7 +103,7 @@ impl SaleStore {
 
         storage::transaction!(self.db, Error, |tx| {
             if let Some(batch) = seen.batch.filter(|_| seen.licence.is_none()) {
-                remove_cases_from_batch(tx, self.format, context, batch, &[seen.id]).await?;
+                remove_cases_from_batch(tx, context, batch, &[seen.id]).await?;
             }
             let sales = lock_sales(tx, tenant, &write.sales).await?;
             let mut tracked = lock_case(tx, tenant, seen.id).await?;
@@ -136,7 +134,7 @@ impl SaleStore {
                 .close_case(tx, write, &mut tracked.case, ends_sale)
                 .await?
             {
-                write_case(tx, self.format, context, &mut tracked, event, None).await?;
+                write_case(tx, context, &mut tracked, event, None).await?;
             }
             if ends_sale {
                 for id in sales.cases_of_sale(seen.id) {

@@ -9,8 +9,8 @@ pub(crate) mod zero_km;
 
 use sqlx::types::Json;
 use tongguan_storage::{
-    Column, Database, Instant, Packed, PushRows as _, Result, StorageFormat, build_query, chunks,
-    decode_record, on,
+    Column, Database, Instant, Packed, PushRows as _, Result, build_query, chunks, decode_record,
+    on,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -106,14 +106,12 @@ pub(crate) struct DeregistrationCounts {
 #[derive(Clone)]
 pub(crate) struct SupervisionStore {
     db: Database,
-    format: StorageFormat,
 }
 
 impl SupervisionStore {
     pub(crate) fn new(case_store: &CaseStore) -> Self {
         Self {
             db: case_store.db.clone(),
-            format: case_store.format,
         }
     }
 

@@ -12,7 +12,7 @@ pub(crate) mod restored_numbers;
 pub(crate) mod search;
 pub(crate) mod term_changes;
 
-use tongguan_storage::{Database, StorageFormat};
+use tongguan_storage::Database;
 
 use crate::cases::store::CaseStore;
 
@@ -20,7 +20,6 @@ use crate::cases::store::CaseStore;
 #[derive(Clone)]
 pub(crate) struct TradeStore {
     db: Database,
-    format: StorageFormat,
     case_store: CaseStore,
 }
 
@@ -28,7 +27,6 @@ impl TradeStore {
     pub(crate) fn new(case_store: &CaseStore) -> Self {
         Self {
             db: case_store.db.clone(),
-            format: case_store.format,
             case_store: case_store.clone(),
         }
     }

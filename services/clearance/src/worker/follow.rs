@@ -281,7 +281,7 @@ impl Worker {
     async fn check_publication_count(&self, tenant: &Tenant) -> Result<u64, Error> {
         let known_count = self.queue.read_publication_count().await?;
         let publications = self.peers.count_publications(tenant).await?;
-        let count = publications.confirmed.unwrap_or(known_count);
+        let count = publications.confirmed;
 
         // The known count is stored only once a round, so it can lack the publication that was lost.
         if count < known_count || publications.has_lost_data {

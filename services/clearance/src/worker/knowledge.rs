@@ -3,16 +3,15 @@
 //! An age is the running time of this process in which a follower's number has stood still. So no clock can falsify it, and it
 //! grows neither before the start nor while the machine sleeps.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::time::Duration;
 
 use tongguan_meters::KNOWLEDGE_AGE;
 use tongguan_rpc::LogThrottle;
-use tongguan_storage::lease;
 
 use super::Worker;
-use super::follow::{LEASE_RENEWAL_INTERVAL, name_lease};
-use crate::cases::store::follow::{CONFIRMING_OWNER, FollowerRow, RULES_FEED};
+use super::follow::LEASE_RENEWAL_INTERVAL;
+use crate::cases::store::follow::{FollowerRow, RULES_FEED};
 use crate::certificates::knowledge::KnowledgeAges;
 use crate::error::Error;
 
@@ -41,8 +40,8 @@ impl Silences {
         }
     }
 
-    /// Ends the silence of the followers that have confirmed, and of those that an older version runs.
-    fn update(&mut self, rows: Vec<FollowerRow>, leases_of_older_versions: &HashSet<String>) {
+    /// Ends the silence of the followers that have confirmed.
+    fn update(&mut self, rows: Vec<FollowerRow>) {
         let mut earlier = std::mem::take(&mut self.0);
         for FollowerRow {
             tenant_id,
@@ -50,11 +49,10 @@ impl Silences {
             confirmations,
         } in rows
         {
-            let cannot_confirm = leases_of_older_versions.contains(&name_lease(&feed, &tenant_id));
             let key = (tenant_id, feed);
             let silence = earlier
                 .remove(&key)
-                .filter(|silence| silence.confirmations == confirmations && !cannot_confirm)
+                .filter(|silence| silence.confirmations == confirmations)
                 .unwrap_or(Silence {
                     confirmations,
                     time: Duration::ZERO,
@@ -134,13 +132,7 @@ impl Worker {
             });
         }
 
-        let leases = lease::list_held_without_prefix(
-            self.queue.database(),
-            CONFIRMING_OWNER,
-            self.clock.now(),
-        )
-        .await?;
-        silences.update(rows, &HashSet::from_iter(leases));
+        silences.update(rows);
         Ok(())
     }
 }
@@ -150,10 +142,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_follower_of_this_version_that_stands_still_has_an_age() {
+    fn only_a_follower_that_stands_still_has_an_age() {
         let minutes = Duration::from_mins;
         let rows = |of_busy: i64| {
-            [("busy", of_busy), ("stuck", 7), ("older", 0)]
+            [("busy", of_busy), ("stuck", 7)]
                 .map(|(tenant, confirmations)| FollowerRow {
                     tenant_id: tenant.to_owned(),
                     feed: "vehicles".to_owned(),
@@ -161,12 +153,11 @@ mod tests {
                 })
                 .into()
         };
-        let older = HashSet::from([name_lease("vehicles", "older")]);
         let mut silences = Silences::default();
 
-        silences.update(rows(1), &older);
+        silences.update(rows(1));
         silences.lengthen(minutes(10));
-        silences.update(rows(2), &older);
+        silences.update(rows(2));
 
         let ages = silences.to_ages(minutes(1), minutes(1));
         assert_eq!(

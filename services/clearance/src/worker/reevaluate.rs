@@ -6,6 +6,7 @@ use time::Date;
 use tongguan_vocabulary::Tenant;
 
 use super::Worker;
+use crate::cases::domain::judgement::CaseStamp;
 use crate::cases::domain::{Case, State};
 use crate::cases::service::judge::current_evidence::{CurrentEvidence, PackDigests};
 use crate::cases::service::judge::judging::{JudgedCase, Purpose};
@@ -103,7 +104,7 @@ impl Worker {
             {
                 results.push(((claim, tracked), Ok(judged)));
             } else {
-                changed_evidence.insert(claim.id, (tracked.case, current));
+                changed_evidence.insert(claim.id, (CaseStamp::of(&tracked.case), current));
                 changed_claims.push(claim);
             }
         }
@@ -121,7 +122,7 @@ impl Worker {
         let mut evidence = Vec::with_capacity(reloaded.len());
         for (claim, tracked) in reloaded {
             match changed_evidence.remove(&claim.id) {
-                Some((earlier, current)) if is_evidence_usable(&earlier, &tracked.case) => {
+                Some((stamp, current)) if stamp.ensure_evidence_fits(&tracked.case).is_ok() => {
                     to_judge.push((claim, tracked));
                     evidence.push(current);
                 }
@@ -141,16 +142,4 @@ impl Worker {
         results.extend(to_judge.into_iter().zip(judged));
         results
     }
-}
-
-/// True if `case` may be judged by evidence that was read for its `earlier` version.
-///
-/// Older evidence must not undo a newer step, such as a suspension or an officer's proposal. A
-/// certificate that is valid in both versions is exempt, so that its exporter cannot delay a
-/// suspension by edits. If it was reinstated in between, old evidence can suspend it again.
-pub(super) fn is_evidence_usable(earlier: &Case, case: &Case) -> bool {
-    let has_valid_certificate =
-        |case: &Case| case.is_certified() && case.suspended_because.is_none();
-
-    earlier.version == case.version || has_valid_certificate(earlier) && has_valid_certificate(case)
 }

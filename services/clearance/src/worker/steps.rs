@@ -178,12 +178,7 @@ impl Worker {
     ) -> StepResult {
         let judged = self
             .peers
-            .evaluate_case(
-                tenant,
-                &evidence.facts,
-                case,
-                self.judge.stores_reason_codes(),
-            )
+            .evaluate_case(tenant, &evidence.facts, case)
             .await;
         match judged {
             Ok(judgement) => step_result_of_evaluation(judgement),

@@ -7,7 +7,7 @@ use super::Worker;
 use crate::cases::domain::Case;
 use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::ground::Ground;
-use crate::cases::domain::judgement::{Approval, StaleJudgement};
+use crate::cases::domain::judgement::{Approval, CaseStamp};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::claim::CaseClaim;
 use crate::certificates::domain::approved;
@@ -72,17 +72,9 @@ impl Worker {
         change: &ChangeAfterDecision,
     ) -> Result<(), Error> {
         let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
-            // Officers may have settled this very reason while the car was judged. Their decision is the later one.
-            if judged.has_recorded(change) && case.suspended_because.is_none() {
-                return Err(StaleJudgement.into());
-            }
             suspend_certificate(issued, case, change, self.clock.now())
         };
-
-        match self.change_certificate(claim, judged, &suspend).await {
-            Err(Error::Stale(_)) => Ok(()),
-            result => result,
-        }
+        self.change_certificate(claim, judged, &suspend).await
     }
 
     /// Records the id of the inspection whose values its body is asked to confirm. An empty `inspection` records that the request
@@ -142,26 +134,33 @@ impl Worker {
         self.change_certificate(claim, case, &reinstate).await
     }
 
-    /// Changes the certificate of a claimed case in the name of the service. The case may have
-    /// changed meanwhile, because no edit may delay a suspension or an expiry.
+    /// Changes the certificate of a claimed case in the name of the service. The case may have been
+    /// edited since it was `judged`, because no edit may delay a suspension or an expiry.
     pub(super) async fn change_certificate(
         &self,
         claim: &CaseClaim,
-        case: &Case,
+        judged: &Case,
         change: CertificateChange<'_>,
     ) -> Result<(), Error> {
-        let Some(id) = case.certificate else {
+        let Some(id) = judged.certificate else {
             return Ok(());
+        };
+        let stamp = CaseStamp::of(judged);
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            stamp.ensure_matches(case)?;
+            change(issued, case)
         };
         let context = self.callers.system_context(&claim.tenant);
         let store = &self.certificate_store;
 
         match store
-            .change_claimed_certificate(claim, &context, id, change)
+            .change_claimed_certificate(claim, &context, id, &change)
             .await
         {
-            // Another caller has changed the certificate since it was read, so the car is judged again.
-            Err(Error::Certificate(_)) => Err(Error::WriteConflict { id: claim.id }),
+            // Another caller has changed the certificate or its standing, so the car is judged again.
+            Err(Error::Certificate(_) | Error::Stale(_)) => {
+                Err(Error::WriteConflict { id: claim.id })
+            }
             result => result,
         }
     }

@@ -13,12 +13,12 @@ use tonic::Status;
 use uuid::Uuid;
 
 use super::certify::CertifiableCase;
-use super::reevaluate::is_evidence_usable;
 use super::{Worker, expire_reservation_or_certificate};
 use crate::cases::domain::case::OverrideProposal;
 use crate::cases::domain::decision::{ChangeAfterDecision, DecisionOutcome};
 use crate::cases::domain::ground::Ground;
 use crate::cases::domain::judgement::Approval;
+use crate::cases::domain::judgement::CaseStamp;
 use crate::cases::domain::reconcile::tests::sample_case;
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::case::TrackedCase;
@@ -210,18 +210,20 @@ async fn late_review_does_not_undo_a_reinstatement() {
     .unwrap();
     let as_judged = Case {
         suspended_because: Some("settled".to_owned()),
-        ..reinstated
+        ..reinstated.clone()
     };
 
-    for (reason, stays_usable) in [("settled", true), ("new", false)] {
+    for (judged, reason, stays_usable) in
+        [(&as_judged, "settled", true), (&reinstated, "new", false)]
+    {
         let change = ChangeAfterDecision::question(Ground::Blocker {
             text: reason.to_owned(),
         });
-        worker
-            .suspend_case(&claim, &as_judged, &change)
-            .await
-            .unwrap();
 
+        let result = worker.suspend_case(&claim, judged, &change).await;
+
+        let is_judged_again = matches!(result, Err(crate::error::Error::WriteConflict { .. }));
+        assert_eq!(is_judged_again, stays_usable, "{result:?}");
         let issued = worker
             .certificate_store
             .find_certificate(&claim.tenant, Uuid::nil())
@@ -239,20 +241,24 @@ fn evidence_of_an_earlier_version_may_only_judge_a_valid_certificate() {
     let case = |version, state, suspended_because: Option<&str>| Case {
         version,
         state,
+        certificate: (state == State::Certified).then(Uuid::nil),
         suspended_because: suspended_because.map(str::to_owned),
         ..sample_case()
     };
     let ready = |version| case(version, State::Ready, None);
     let valid = |version| case(version, State::Certified, None);
     let suspended = |version| case(version, State::Certified, Some("stolen"));
+    let fits =
+        |earlier: &Case, case: &Case| CaseStamp::of(earlier).ensure_evidence_fits(case).is_ok();
 
-    assert!(is_evidence_usable(&ready(1), &ready(1)));
-    assert!(is_evidence_usable(&suspended(1), &suspended(1)));
-    assert!(is_evidence_usable(&valid(1), &valid(2)));
+    assert!(fits(&ready(1), &ready(1)));
+    assert!(fits(&suspended(1), &suspended(1)));
+    assert!(fits(&valid(1), &valid(2)));
 
-    assert!(!is_evidence_usable(&ready(1), &ready(2)));
-    assert!(!is_evidence_usable(&valid(1), &suspended(2)));
-    assert!(!is_evidence_usable(&suspended(1), &valid(2)));
+    assert!(!fits(&ready(1), &ready(2)));
+    assert!(!fits(&ready(1), &valid(2)));
+    assert!(!fits(&valid(1), &suspended(2)));
+    assert!(!fits(&suspended(1), &valid(2)));
 }
 
 #[test]

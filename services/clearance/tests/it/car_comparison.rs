@@ -106,7 +106,7 @@ async fn check_with_another_car_reports_a_mismatch(db: Database) {
         let answer = env.verify_with(&qr, request).await;
         assert_eq!(answer.verdict(), pb::Verdict::OtherCar, "{seen:?}");
         assert_eq!(answer.findings[0], "other_car");
-        assert!(!answer.car_matches && !answer.record_json.is_empty());
+        assert!(!answer.record_json.is_empty());
         let result = answer.comparisons[0].result();
         assert_eq!(result, pb::comparison::Result::Differs);
         assert_eq!(
@@ -128,7 +128,12 @@ async fn check_with_another_car_reports_a_mismatch(db: Database) {
     };
     let answer = env.verify_with(&qr, request).await;
     assert_eq!(answer.verdict(), pb::Verdict::Valid);
-    assert!(answer.car_matches, "{:?}", answer.comparisons);
+    let agrees = |line: &pb::Comparison| line.result() == pb::comparison::Result::Agrees;
+    assert!(
+        !answer.comparisons.is_empty() && answer.comparisons.iter().all(agrees),
+        "{:?}",
+        answer.comparisons
+    );
 
     // A later match clears the earlier difference.
     let checked = check_certificate(&env, &id, same).await;
@@ -204,10 +209,7 @@ async fn values_that_cannot_be_compared_automatically_are_left_to_the_officer(db
     let checked = check_certificate(&env, &id, seen).await;
     assert_eq!(checked.verdict(), pb::Verdict::Valid);
     let line = &checked.comparisons[0];
-    assert_eq!(
-        (line.agrees, line.result()),
-        (false, pb::comparison::Result::PersonCompares)
-    );
+    assert_eq!(line.result(), pb::comparison::Result::PersonCompares);
 
     reserve_with_car(&env, &id, None, "").await.unwrap();
 }

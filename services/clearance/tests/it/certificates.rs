@@ -166,7 +166,12 @@ async fn verification_detects_a_different_car(db: Database) {
     let compared: Vec<(&str, bool)> = checked
         .comparisons
         .iter()
-        .map(|line| (line.field.as_str(), line.agrees))
+        .map(|line| {
+            (
+                line.field.as_str(),
+                line.result() == pb::comparison::Result::Agrees,
+            )
+        })
         .collect();
     assert_eq!(
         compared,
@@ -365,19 +370,7 @@ async fn return_of_an_exported_car_is_refused_and_deregistration_stays_due(db: D
         (-11, 1, Some(0.0))
     );
 
-    let close = pb::RecordDeregistrationRequest {
-        case_id,
-        date: Some(date(2026, 5, 21)),
-        document: "注销 000001".into(),
-        ..Default::default()
-    };
-    let closed = env
-        .client
-        .clone()
-        .record_deregistration(env.request_as(EXPORTER, close))
-        .await
-        .unwrap()
-        .into_inner();
+    let closed = env.deregister(&case_id, date(2026, 5, 21)).await.unwrap();
     assert_eq!(closed.state(), pb::CaseState::Deregistered);
 
     let none = env

@@ -45,7 +45,7 @@ async fn override_reason_for_a_mismatching_car_is_recorded(db: Database) {
     let checked = client
         .check_certificate(env.request_as(CUSTOMS, check))
         .await;
-    let differ = |line: &pb::Comparison| !line.agrees;
+    let differ = |line: &pb::Comparison| line.result() == pb::comparison::Result::Differs;
     assert!(checked.unwrap().into_inner().comparisons.iter().any(differ));
 
     let reason = "repainted in Urumqi; the change is on the registration certificate";
@@ -249,7 +249,12 @@ async fn car_comparison_tolerates_spelling_variants(db: Database) {
             .await;
         let lines = checked.unwrap().into_inner().comparisons;
         assert_eq!(lines.len(), 2);
-        assert!(lines.iter().all(|line| line.agrees == agree), "{lines:?}");
+        assert!(
+            lines
+                .iter()
+                .all(|line| (line.result() == pb::comparison::Result::Agrees) == agree),
+            "{lines:?}"
+        );
     }
 }
 
@@ -301,16 +306,7 @@ async fn authority_acts_on_any_exporters_case_and_receives_its_later_events(db: 
             pb::CaseState::Exited
         );
     }
-    let deregister = pb::RecordDeregistrationRequest {
-        case_id: case_id.clone(),
-        date: Some(date(2026, 3, 2)),
-        document: "110-2026-1".into(),
-        ..Default::default()
-    };
-    client
-        .record_deregistration(env.request_as(EXPORTER, deregister))
-        .await
-        .unwrap();
+    env.deregister(&case_id, date(2026, 3, 2)).await.unwrap();
 
     // Both authorities get events from their own first step on, and none from before.
     for (office, first) in [("commerce", "LICENSED"), ("customs", "RESERVED")] {

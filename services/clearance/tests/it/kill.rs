@@ -23,7 +23,8 @@ use crate::filing::{self, OTHER};
 use crate::later_changes::seizure_prohibition;
 use crate::peers::MockPeers;
 use crate::test_env::{
-    CODE, CUSTOMS, EXPORTER, OFFICER, TestEnv, VIN, date, licence_request, open_request,
+    CUSTOMS, EXPORTER, OFFICER, TestEnv, VIN, date, deregistration_request, licence_request,
+    open_request,
 };
 use crate::trust::{TempFolder, amend_certificate};
 
@@ -238,15 +239,18 @@ impl ProcessRun {
         let env = &self.env;
         let mut client = env.client.clone();
         let quantity = case_ids.len() as u32;
-        let create = pb::CreateLicenceBatchRequest {
+        let form = pb::FormLicenceBatchesRequest {
             request_id: "batch".into(),
-            commodity_code: CODE.into(),
-            destination: "KZ".into(),
-            declared_quantity: quantity,
             case_ids,
         };
-        let batch = client.create_licence_batch(env.request_as(EXPORTER, create));
-        let batch_id = self.call_and_record("batch", batch).await.batch_id;
+        let mut trade = env.trade.clone();
+        let formed = trade.form_licence_batches(env.request_as(EXPORTER, form));
+        // A repetition shows the batch as it is then, so only its id must stay the same.
+        let batch_id = async {
+            let response = formed.await?;
+            Ok(response.map(|mut formed| formed.batches.remove(0).batch_id))
+        };
+        let batch_id = self.call_and_record("batch", batch_id).await;
         let hand_in = pb::SubmitLicenceBatchRequest {
             request_id: "hand-in".into(),
             batch_id: batch_id.clone(),
@@ -340,14 +344,14 @@ impl ProcessRun {
         }
         env.clock.advance(time::Duration::days(4));
         env.wait_for_event(&case_id, "DEREGISTRATION_OVERDUE").await;
-        let close = pb::RecordDeregistrationRequest {
+        let close = pb::BatchReportDeregistrationsRequest {
             request_id: "deregister".into(),
-            case_id,
-            date: Some(date(2026, 3, 2)),
-            document: "注销 000001".into(),
+            ..deregistration_request(&case_id, date(2026, 3, 2))
         };
-        let closed = client.record_deregistration(env.request_as(EXPORTER, close));
-        self.call_and_record("deregister", closed).await;
+        let mut trade = env.trade.clone();
+        let closed = trade.batch_report_deregistrations(env.request_as(EXPORTER, close));
+        let closed = self.call_and_record("deregister", closed).await;
+        assert_eq!(closed.results[0].problem, None);
     }
 }
 

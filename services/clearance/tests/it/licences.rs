@@ -62,27 +62,26 @@ async fn open_batch_warns_of_a_licence_that_would_end_before_the_departure(db: D
 
 async fn batch_error_lists_every_problem(db: Database) {
     let env = TestEnv::with_database(db).await;
-    let case_id = env.open_case().await;
-    let create = pb::CreateLicenceBatchRequest {
-        commodity_code: "8703234190".into(),
-        destination: "RU".into(),
-        declared_quantity: 1,
-        case_ids: vec![case_id],
+    let batch_id = env.create_batch(vec![env.ready_case().await]).await;
+    let mut client = env.client.clone();
+    let mut open = open_request(OTHER);
+    open.destination = "RU".into();
+    open.trip.as_mut().unwrap().commodity_code = "8703234190".into();
+    let opened = client.open_case(env.request_as(EXPORTER, open)).await;
+    let add = pb::AddToLicenceBatchRequest {
+        batch_id,
+        case_ids: vec![opened.unwrap().into_inner().case_id],
         ..Default::default()
     };
-    let refused = env
-        .client
-        .clone()
-        .create_licence_batch(env.request_as(EXPORTER, create.clone()))
-        .await
-        .unwrap_err();
-    assert_eq!(
-        refused.get_details_error_info().unwrap().reason,
-        "BATCH_RULE"
-    );
 
+    let refused = client.add_to_licence_batch(env.request_as(EXPORTER, add.clone()));
+    let refused = refused.await.unwrap_err();
+    let foreign = client.add_to_licence_batch(env.request_as(OTHER_EXPORTER, add));
+
+    assert_eq!(foreign.await.unwrap_err().code(), Code::NotFound);
+    assert_eq!(error_reason(&refused), "BATCH_RULE");
     let problems = refused.get_details_bad_request().unwrap().field_violations;
-    for part in ["DRAFT", "goes to KZ", CODE, "licence schedule"] {
+    for part in ["DRAFT", "goes to RU", CODE, "licence schedule"] {
         assert!(
             problems
                 .iter()
@@ -90,27 +89,6 @@ async fn batch_error_lists_every_problem(db: Database) {
             "{part}: {problems:?}"
         );
     }
-    let foreign = env
-        .client
-        .clone()
-        .create_licence_batch(env.request_as(OTHER_EXPORTER, create))
-        .await
-        .unwrap_err();
-    assert_eq!(foreign.code(), Code::NotFound);
-
-    let many = pb::CreateLicenceBatchRequest {
-        commodity_code: CODE.into(),
-        destination: "KZ".into(),
-        declared_quantity: 21,
-        ..Default::default()
-    };
-    let many = env
-        .client
-        .clone()
-        .create_licence_batch(env.request_as(EXPORTER, many))
-        .await
-        .unwrap_err();
-    assert_eq!(many.code(), Code::InvalidArgument);
 }
 
 async fn licence_schedule_has_registration_and_transfer_dates(db: Database) {
@@ -194,15 +172,7 @@ async fn licence_schedule_names_the_after_sales_letter_of_its_own_manufacturer_o
     env.wait_for_known_rule_packs().await;
 
     let case_id = ready_young_car(&env, VIN, "上汽大众汽车有限公司").await;
-    let create = pb::CreateLicenceBatchRequest {
-        commodity_code: CODE.into(),
-        destination: "KZ".into(),
-        declared_quantity: 2,
-        case_ids: vec![case_id.clone()],
-        ..Default::default()
-    };
-    let created = client.create_licence_batch(env.request_as(EXPORTER, create));
-    let batch_id = created.await.unwrap().into_inner().batch_id;
+    let batch_id = env.create_batch(vec![case_id.clone()]).await;
 
     let other = ready_young_car(&env, OTHER, "一汽-大众汽车有限公司").await;
     let add = pb::AddToLicenceBatchRequest {

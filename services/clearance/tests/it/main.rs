@@ -41,7 +41,7 @@ mod single_export;
 mod sources;
 mod status_list_names;
 mod stop_orders;
-mod storage_formats;
+mod stored_records;
 mod supervision;
 mod test_env;
 mod token;

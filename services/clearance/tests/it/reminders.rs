@@ -5,7 +5,6 @@ use tongguan_api::google::r#type::Date;
 use tongguan_storage::Database;
 use tongguan_testkit::on_every_database;
 use tonic::{Code, Response, Status};
-use tonic_types::StatusExt as _;
 
 use crate::test_env::{CUSTOMS, EXPORTER, EXPORTER_CODE, TestEnv, VIN, date};
 
@@ -44,21 +43,6 @@ impl TestEnv {
             .consume_certificate(self.request_as(CUSTOMS, consume))
             .await
             .unwrap();
-    }
-
-    /// Records the deregistration of a case's car on a day in March 2026.
-    async fn record_deregistration_on(&self, case_id: &str, day: i32) -> Result<pb::Case, Status> {
-        let close = pb::RecordDeregistrationRequest {
-            case_id: case_id.into(),
-            date: Some(date(2026, 3, day)),
-            document: "注销 000001".into(),
-            ..Default::default()
-        };
-        let mut client = self.client.clone();
-        let closed = client
-            .record_deregistration(self.request_as(EXPORTER, close))
-            .await;
-        closed.map(Response::into_inner)
     }
 
     /// Deregisters the vehicle in the registry, which sends an event.
@@ -147,7 +131,7 @@ async fn deregistration_deadline_starts_at_use_even_without_a_recorded_exit(db: 
 async fn deregistration_stops_reminders_and_counts_in_the_score(db: Database) {
     let env = TestEnv::with_database(db).await;
     let case_id = env.exited_case().await;
-    let closed = env.record_deregistration_on(&case_id, 10).await.unwrap();
+    let closed = env.deregister(&case_id, date(2026, 3, 10)).await.unwrap();
     env.clock.advance(time::Duration::days(90));
     let list = pb::ListOpenMovementsRequest {
         exporter_code: EXPORTER_CODE.into(),
@@ -173,14 +157,13 @@ async fn a_deregistration_is_dated_between_the_exit_and_today(db: Database) {
     env.clock.advance(time::Duration::days(5));
     for day in [9, 16] {
         let refused = env
-            .record_deregistration_on(&case_id, day)
+            .deregister(&case_id, date(2026, 3, day))
             .await
             .unwrap_err();
-        let violations = refused.get_details_bad_request().unwrap().field_violations;
-        assert_eq!(violations[0].field, "date", "{day} March");
+        assert_eq!(refused.field_violations[0].field, "date", "{day} March");
     }
     assert_eq!(env.get_case(&case_id).await.state(), pb::CaseState::Exited);
-    let closed = env.record_deregistration_on(&case_id, 15).await.unwrap();
+    let closed = env.deregister(&case_id, date(2026, 3, 15)).await.unwrap();
     assert_eq!(closed.state(), pb::CaseState::Deregistered);
 }
 
@@ -190,9 +173,12 @@ async fn deregistration_without_a_recorded_exit_counts_from_the_use(db: Database
     let next = env.get_case(&case_id).await.next.into_iter();
     let next: Vec<String> = next.map(|step| step.event).collect();
     assert_eq!(next, ["EXIT", "DEREGISTER", "UNDO_USE"]);
-    let early = env.record_deregistration_on(&case_id, 1).await.unwrap_err();
-    assert_eq!(early.code(), Code::InvalidArgument);
-    let closed = env.record_deregistration_on(&case_id, 2).await.unwrap();
+    let early = env
+        .deregister(&case_id, date(2026, 3, 1))
+        .await
+        .unwrap_err();
+    assert_eq!(Code::from(early.code), Code::InvalidArgument);
+    let closed = env.deregister(&case_id, date(2026, 3, 2)).await.unwrap();
     assert_eq!(closed.state(), pb::CaseState::Deregistered);
 }
 

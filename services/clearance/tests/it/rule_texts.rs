@@ -1,9 +1,8 @@
-//! Decisions are stored as codes and returned as text; databases of earlier versions keep the text.
+//! Decisions are stored as codes and returned as text.
 
 use tongguan_api::clearance::v1 as pb;
-use tongguan_clearance::cases::domain::Decision;
 use tongguan_storage::packed::unpack;
-use tongguan_storage::{Database, StorageFormat, on};
+use tongguan_storage::{Database, on};
 use tongguan_testkit::on_every_database;
 use tonic::Code;
 use uuid::Uuid;
@@ -12,7 +11,6 @@ use crate::test_env::TestEnv;
 
 on_every_database! { tongguan_clearance::migrations();
     decision_is_stored_as_rule_codes_and_read_with_texts,
-    old_database_keeps_text_storage_until_an_operator_confirms_the_upgrade,
 }
 
 /// Returns a case that is decided by a rule with a missing fact.
@@ -64,41 +62,4 @@ async fn decision_is_stored_as_rule_codes_and_read_with_texts(db: Database) {
     let coded = rule_reason(env.get_case(&case_id).await);
     assert!(coded.text_en.contains("can not be read"), "{coded:?}");
     assert_eq!((coded.result, coded.weight), (reason.result, reason.weight));
-}
-
-async fn old_database_keeps_text_storage_until_an_operator_confirms_the_upgrade(db: Database) {
-    const EARLIER: &str = "delete from record_forms";
-    on!(&db, |pool| sqlx::query(EARLIER)
-        .execute(pool)
-        .await
-        .map(|_| ()))
-    .unwrap();
-    let env = TestEnv::with_database(db.clone()).await;
-    let old = case_with_missing_fact(&env).await;
-    let (text, packed) = stored_decision(&db, &old).await;
-    assert_eq!(packed, None);
-
-    let decision: Decision = serde_json::from_str(&text).unwrap();
-    let reasons = decision.reasons.iter();
-    assert!(
-        reasons
-            .map(|reason| &reason.rule.en)
-            .any(|en| en == "a rule of the test")
-    );
-
-    StorageFormat::switch_to_newest(&db).await.unwrap();
-    let env = env.restart(db.clone()).await;
-    assert_eq!(
-        rule_reason(env.get_case(&old).await).text_en,
-        "a rule of the test"
-    );
-
-    env.mock_peers.lock_script().verdicts[1] = crate::peers::permitting_verdict("KZ");
-    env.submit_case(&old).await;
-    env.wait_for_state(&old, pb::CaseState::Ready).await;
-    let (text, packed) = stored_decision(&db, &old).await;
-    assert_eq!(
-        (text.as_str(), packed.is_some()),
-        (r#""in case_steps""#, true)
-    );
 }

@@ -341,20 +341,39 @@ impl TestEnv {
     }
 
     pub(crate) async fn create_batch(&self, case_ids: Vec<String>) -> String {
-        let create = pb::CreateLicenceBatchRequest {
-            commodity_code: CODE.into(),
-            destination: "KZ".into(),
-            declared_quantity: case_ids.len() as u32,
+        let request = pb::FormLicenceBatchesRequest {
             case_ids,
             ..Default::default()
         };
-        self.client
-            .clone()
-            .create_licence_batch(self.request_as(EXPORTER, create))
+        let mut trade = self.trade.clone();
+        let formed = trade.form_licence_batches(self.request_as(EXPORTER, request));
+        let mut formed = formed.await.unwrap().into_inner();
+
+        assert!(
+            formed.results.iter().all(|result| result.problem.is_none()),
+            "{formed:?}"
+        );
+        assert_eq!(formed.batches.len(), 1);
+        formed.batches.remove(0).batch_id
+    }
+
+    /// Reports the deregistration of a case's car, and returns the case.
+    pub(crate) async fn deregister(&self, case_id: &str, day: Date) -> Result<pb::Case, Problem> {
+        let request = deregistration_request(case_id, day);
+        let mut trade = self.trade.clone();
+        let reported = trade.batch_report_deregistrations(self.request_as(EXPORTER, request));
+
+        match reported
             .await
             .unwrap()
             .into_inner()
-            .batch_id
+            .results
+            .remove(0)
+            .problem
+        {
+            Some(problem) => Err(problem),
+            None => Ok(self.get_case(case_id).await),
+        }
     }
 
     /// Submits a licence batch with one case; returns the batch's id.
@@ -507,6 +526,18 @@ pub(crate) fn submit_request(case_id: &str) -> pb::BatchSubmitCarsRequest {
     pb::BatchSubmitCarsRequest {
         case_ids: vec![case_id.into()],
         ..Default::default()
+    }
+}
+
+pub(crate) fn deregistration_request(
+    case_id: &str,
+    day: Date,
+) -> pb::BatchReportDeregistrationsRequest {
+    pb::BatchReportDeregistrationsRequest {
+        request_id: String::new(),
+        case_ids: vec![case_id.into()],
+        date: Some(day),
+        document: "注销 000001".into(),
     }
 }
 

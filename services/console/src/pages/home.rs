@@ -311,7 +311,6 @@ pub(super) async fn fetch_short_answer(
                 listing: Some(listing.clone()),
                 markets: markets.to_vec(),
                 short: true,
-                unabridged: true,
                 language: language.code().to_owned(),
                 ..Default::default()
             };

@@ -4,7 +4,6 @@ use askama::Template;
 use tongguan_api::inspection::v1::{
     Inspection, InspectionReport, ItemResult, ItemVerdict, ListAnomaliesRequest, Verdict, finding,
 };
-use tongguan_cars::evidence::is_unanswered;
 use tongguan_language::Language;
 use tongguan_language::findings::describe_unmet_item;
 
@@ -133,7 +132,7 @@ fn name_result(
         .findings
         .iter()
         .any(|found| found.item == item.item && found.result() == finding::Result::Nonconforming);
-    let is_taken_over = !item.taken_from.is_empty() && !is_unanswered(item);
+    let is_taken_over = !item.taken_from.is_empty() && !item.unanswered();
     if is_marked_not_met || is_taken_over {
         describe_unmet_item(&item.item, label, language)
     } else {
@@ -181,7 +180,7 @@ pub(super) async fn show_result(
     let (exempt, items): (Vec<_>, Vec<_>) = std::mem::take(&mut inspection.items)
         .into_iter()
         .map(with_text)
-        .partition(|(_, item)| item.verdict() == ItemVerdict::NotApplicable && is_unanswered(item));
+        .partition(|(_, item)| item.verdict() == ItemVerdict::NotApplicable && item.unanswered());
     let differences = inspection
         .differences
         .iter()

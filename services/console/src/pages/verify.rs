@@ -20,7 +20,7 @@ use tongguan_language::user_text::quote;
 use super::{Page, PublicContext, validate_id};
 use crate::api::{ApiError, GatewayClient, default_if_refused};
 use crate::border::{
-    CertificateCheckExt as _, ComparisonExt as _, SignalExt as _, SignedCertificateRecord,
+    CertificateCheckExt as _, ComparisonExt, SignalExt as _, SignedCertificateRecord,
     VerificationExt as _,
 };
 use crate::browser_request::BrowserRequest;
@@ -242,7 +242,7 @@ impl VerificationResult {
             && self.verification.differing_fields.is_empty()
             && self
                 .find_comparison("vin")
-                .is_some_and(|comparison| comparison.agrees)
+                .is_some_and(ComparisonExt::agrees)
     }
 
     fn answer_whether_genuine(&self) -> Message {

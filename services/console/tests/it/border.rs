@@ -9,7 +9,8 @@ use crate::test_env;
 const VIN: &str = "LSVTGD014N0000001";
 
 fn gateway_response(call: &str) -> (u16, Value) {
-    let compared = json!({ "field": "vin", "agrees": true, "certificate": VIN, "seen": VIN });
+    let compared =
+        json!({ "field": "vin", "result": "RESULT_AGREES", "certificate": VIN, "seen": VIN });
     let reservation = json!({ "reservationId": "r-1", "movement": "D-1" });
     let certificate =
         json!({ "certificateId": "k-1", "state": "STATE_RESERVED", "reservation": reservation });

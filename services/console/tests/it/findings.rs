@@ -15,7 +15,7 @@ fn flooded_car(call: &str) -> (u16, Value) {
             "report": { "findings": [{ "item": "history.flood", "result": "RESULT_NONCONFORMING" }] },
             "items": [
                 { "item": "history.flood", "verdict": "ITEM_VERDICT_WARN" },
-                { "item": "history.fire", "verdict": "ITEM_VERDICT_WARN", "reason": "not reported" },
+                { "item": "history.fire", "verdict": "ITEM_VERDICT_WARN", "reason": "not reported", "unanswered": true },
             ],
         }),
         _ => json!({}),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use tongguan_storage::{self as storage, Dictionary, RecordColumns, StorageFormat};
+use tongguan_storage::{self as storage, Dictionary, RecordColumns};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -22,7 +22,6 @@ impl DecisionBatch {
     /// Encodes the facts of the decisions for storage. This happens before the commit, so that the write lock is not held
     /// meanwhile.
     pub(super) fn encode(
-        format: StorageFormat,
         tenant: Tenant,
         case: Option<Uuid>,
         decisions: Vec<NewDecision>,
@@ -34,7 +33,7 @@ impl DecisionBatch {
         let mut facts = Vec::with_capacity(decisions.len());
         for car_decisions in cars {
             let text = car_decisions[0].record.facts.get();
-            let columns = Arc::new(format.encode_record_text(Dictionary::Decision, text)?);
+            let columns = Arc::new(RecordColumns::encode_text(Dictionary::Decision, text)?);
             facts.extend(std::iter::repeat_n(columns, car_decisions.len()));
         }
 

@@ -103,7 +103,7 @@ async fn insert_decisions(
                     .push_bind(decision.record.digest.as_str())
                     .push_bind(decision.record.engine.as_str())
                     .push_bind(&facts.text)
-                    .push_bind(facts.packed.as_deref())
+                    .push_bind(facts.packed.as_slice())
                     .push_bind(decision.answer_digest.as_str())
                     .push_bind(Instant(decision.decided_at))
                     .push_bind(*case);

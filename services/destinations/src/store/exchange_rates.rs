@@ -107,7 +107,7 @@ impl Store {
 
 #[cfg(test)]
 mod tests {
-    use tongguan_storage::{Database, StorageFormat};
+    use tongguan_storage::Database;
     use tongguan_testkit::noon;
 
     use super::*;
@@ -118,7 +118,7 @@ mod tests {
     }
 
     async fn daily_update_keeps_the_correction_of_an_editor(db: Database) {
-        let (store, _committer) = Store::new(db, StorageFormat::Packed);
+        let (store, _committer) = Store::new(db);
         let table = |text| Rates::parse(text, noon().date()).unwrap().tables.remove(0);
 
         for (tenant, saved, in_use) in [

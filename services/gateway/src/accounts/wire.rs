@@ -121,9 +121,7 @@ pub(crate) fn parse_roles_request(
 
 pub(crate) fn encode_sign_in_policy(config: SignInConfig) -> pb::SignInPolicy {
     pb::SignInPolicy {
-        strict_passwords: true,
         idle_minutes: config.idle_minutes,
-        strict_https: true,
     }
 }
 

@@ -64,8 +64,9 @@ fn build_document() -> Value {
 
 fn openapi_tags_for_services() -> Value {
     catalogue()
-        .methods_by_service()
-        .map(|methods| &methods[0])
+        .public_methods_by_service()
+        .into_iter()
+        .map(|methods| methods[0])
         .map(|method| json!({"name": method.service_name, "description": method.service_comment}))
         .collect()
 }

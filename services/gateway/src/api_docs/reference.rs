@@ -103,11 +103,11 @@ fn render_chapters() -> Vec<Chapter> {
         html: section.html,
     }));
 
-    for methods in catalogue().methods_by_service() {
+    for methods in catalogue().public_methods_by_service() {
         let name = &methods[0].service_name;
         let comment = escape_html(&methods[0].service_comment);
         let mut html = format!("<h2 id='{name}'>{name}</h2><p>{comment}</p><nav>");
-        for method in methods {
+        for method in &methods {
             // Writing to a String does not fail.
             let _ = write!(html, "<a href='#{name}.{0}'>{0}</a>", method.name);
         }
@@ -169,7 +169,7 @@ fn render_violation_kinds() -> String {
 fn render_llms_txt() -> String {
     let mut text = format!("{LLMS_INTRODUCTION}\n");
 
-    for method in &catalogue().methods {
+    for method in catalogue().public_methods() {
         let call = method.bindings.first().map_or_else(
             || "gRPC only".to_owned(),
             |binding| format!("`{} {}`", binding.verb, binding.template),

@@ -319,9 +319,28 @@ fn split_off_custom_verb(path: &str) -> (&str, Option<&str>) {
 }
 
 impl ApiCatalogue {
-    pub(crate) fn methods_by_service(&self) -> impl Iterator<Item = &[ApiMethod]> {
+    /// The methods that users can call. Only the services of an installation have a scope `peer`.
+    pub(crate) fn public_methods(&self) -> impl Iterator<Item = &ApiMethod> {
         self.methods
+            .iter()
+            .filter(|method| method.scope.rsplit('.').next() != Some("peer"))
+    }
+
+    /// The public methods of each service: the recommended ones by user and task, and then the others.
+    pub(crate) fn public_methods_by_service(&self) -> Vec<Vec<&ApiMethod>> {
+        let methods: Vec<&ApiMethod> = self.public_methods().collect();
+        let mut services: Vec<Vec<&ApiMethod>> = methods
             .chunk_by(|method, next| method.service == next.service)
+            .map(<[_]>::to_vec)
+            .collect();
+
+        for methods in &mut services {
+            methods.sort_by_key(|method| {
+                let task = &method.usage.recommended_for;
+                (task.is_empty(), task)
+            });
+        }
+        services
     }
 
     /// Returns the method for a gRPC path, such as `/tongguan.registry.v1.VehicleRegistry/GetVehicle`.

@@ -277,7 +277,6 @@ async fn stream_rows(
             language,
             max_rows,
             cells: true,
-            ..Default::default()
         };
         let request = grpc_request_with_forwarded_headers(parts, message);
         client.read_readiness_results(request).await?

@@ -286,6 +286,11 @@ pub(super) fn openapi_option_parameters() -> Vec<Value> {
             &single,
             "`all` reads every sheet of a workbook that lists cars.",
         ),
+        parameter(
+            "encoding",
+            &single,
+            "Encoding of a text file, such as `GBK`, if it is guessed wrongly.",
+        ),
         parameter("column", &repeated, "HEADING=FIELD, or HEADING=ignore."),
         parameter(
             "unit",

@@ -46,7 +46,7 @@ impl ContentCoding {
             b"zstd" => Ok(Some(Self::Zstd)),
             b"" | b"identity" => Ok(None),
             // Some clients name their character set here.
-            label if encoding_rs::Encoding::for_label(label).is_some() => Ok(None),
+            label if tongguan_text::Encoding::for_label(label).is_some() => Ok(None),
             _ => Err(Error::BodyUnreadable(
                 "content-encoding must be one of gzip, deflate, br and zstd".to_owned(),
             )),

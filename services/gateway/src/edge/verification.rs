@@ -345,7 +345,7 @@ fn render_car_table(
 
 fn observed_value_with_match_symbol(comparison: &pb::Comparison) -> String {
     let symbol = match comparison.result() {
-        _ if comparison.agrees => '✓',
+        comparison::Result::Agrees => '✓',
         comparison::Result::PersonCompares => '?',
         _ => '✗',
     };

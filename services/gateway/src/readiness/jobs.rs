@@ -17,8 +17,8 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
+use tongguan_storage::IdempotentRequest;
 use tongguan_storage::lease::{Lease, TakeoverLimit};
-use tongguan_storage::{IdempotentRequest, StorageFormat};
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 use uuid::Uuid;
 
@@ -84,7 +84,6 @@ impl JobService {
             basis: self
                 .fetch_basis(tenant, &party, &submission.markets, own_markets)
                 .await,
-            packed: StorageFormat::read_from(database).await? >= StorageFormat::Packed,
             exporter: caller.limit_on_vehicles().map(str::to_owned),
             party,
             ..Job::start(

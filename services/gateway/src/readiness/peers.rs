@@ -158,8 +158,6 @@ impl PeerClients {
                 vin_model_year: query.vin_model_year,
                 wmi: query.wmi.clone(),
                 only: query.options.short,
-                // Destinations of 0.3.0 cuts the answer otherwise.
-                unabridged: true,
                 costs: costs.cloned(),
             }),
             unless_packs: cached
@@ -203,7 +201,6 @@ impl PeerClients {
         let message = destinations::RenderAnswersRequest {
             answers,
             language: language_code(Some(target_language)),
-            unabridged: true,
         };
 
         let mut client = self.rules_client();

@@ -6,7 +6,7 @@ use tongguan_rpc::Tasks;
 use tongguan_storage::{execute, sqlx};
 
 use crate::fakes::{FakePeers, TestEnv, VIN, test_env, test_env_on, text_body};
-use crate::jobs::disable_packed_jobs;
+use crate::jobs::{sample_listing, start_job_in_rows, start_request};
 
 async fn get_json(env: &TestEnv, token: &str, path: &str) -> (u16, Value) {
     let request = Request::get(path).header("authorization", token);
@@ -98,10 +98,11 @@ async fn reading_a_corrupted_stored_listing_fails_with_500() {
     const DAMAGE: &str = r#"update readiness_rows set listing = '{"vin": [1]}'"#;
     let database = tongguan_testkit::databases::sqlite(&tongguan_gateway::migrations()).await;
     let env = test_env_on(FakePeers::default(), database.clone(), &Tasks::new()).await;
-    disable_packed_jobs(&database).await;
-    let cars = json!({ "listings": [{ "vin": VIN }] }).to_string();
-    let (_, started) = env.json("POST", "/v1/readinessJobs", &cars).await;
-    let path = format!("/v1/{}/listings/0", started["result"].as_str().unwrap());
+    let start = start_request(vec![sample_listing("", VIN)], false);
+    let path = format!(
+        "/v1/{}/listings/0",
+        start_job_in_rows(&env, &database, start).await
+    );
     let (status, listing) = env.json("GET", &path, "").await;
     assert_eq!((status, &listing["vin"]), (200, &json!(VIN)));
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use futures::StreamExt as _;
-use serde_json::{Value, json};
+use serde_json::json;
 use tongguan_answer::{Answer, CarAnswer, MarketAnswer};
 use tongguan_api::common::v1::operation;
 use tongguan_api::destinations::v1 as destinations;
@@ -14,18 +14,18 @@ use tongguan_api::gateway::v1::source_state::State;
 use tongguan_api::google::r#type::Date;
 use tongguan_rpc::Tasks;
 use tongguan_storage::sqlx::types::Json;
-use tongguan_storage::{Database, Instant, StorageFormat, execute, sqlx};
+use tongguan_storage::{Database, Instant, execute, sqlx};
 use tonic::{Code, Status};
 
 use crate::fakes::{FakePeers, FakeService, TestEnv, VIN, test_env_on};
-use crate::jobs::{disable_packed_jobs, start_request, wait_until_done};
+use crate::jobs::{start_job_in_rows, start_request, wait_until_done};
 use crate::readiness::healthy_fakes;
 
 tongguan_testkit::on_every_database! {
     tongguan_gateway::migrations();
     job_verdicts_are_recomputed_with_the_original_rule_packs_or_reported_missing,
     repeated_start_with_reordered_facts_returns_the_same_job,
-    job_is_stored_compressed_only_after_the_storage_format_is_switched,
+    reading_far_beyond_the_last_row_gives_nothing,
     job_started_by_an_earlier_version_is_finished_and_readable,
     damaged_job_ends_without_blocking_other_jobs,
     corrupted_job_row_is_marked_refused_and_the_next_row_is_still_checked,
@@ -180,40 +180,21 @@ async fn repeated_start_with_reordered_facts_returns_the_same_job(database: Data
     assert_eq!(other.unwrap_err().code(), Code::InvalidArgument);
 }
 
-async fn job_is_stored_compressed_only_after_the_storage_format_is_switched(database: Database) {
+async fn reading_far_beyond_the_last_row_gives_nothing(database: Database) {
     let env = test_env_on(healthy_fakes(), database.clone(), &Tasks::new()).await;
-    let rows = async || {
-        const SQL: &str = "select count(row_number) from readiness_rows";
-        let count: Result<i64, tongguan_storage::Error> =
-            tongguan_storage::on!(&database, |pool| sqlx::query_scalar(SQL)
-                .fetch_one(pool)
-                .await);
-        count.unwrap()
-    };
     let request = |key: &str| pb::StartReadinessJobRequest {
         request_id: key.to_owned(),
         ..start_request(vec![sample_listing(key)], false)
     };
-
-    disable_packed_jobs(&database).await;
-    let plain = start_job(&env, request("plain")).await.unwrap();
-    wait_until_done(&env, &plain).await;
-    assert_eq!(rows().await, 1);
-    assert!(read_rows_from(&env, &plain, u64::MAX).await.is_empty());
-
-    const LISTING: &str = "select listing from readiness_rows";
-    let stored: Result<Json<Value>, tongguan_storage::Error> =
-        tongguan_storage::on!(&database, |pool| sqlx::query_scalar(LISTING)
-            .fetch_one(pool)
-            .await);
-    let sent = serde_json::to_value(sample_listing("plain")).unwrap();
-    assert_eq!(stored.unwrap().0, sent, "as earlier versions read it");
-
-    StorageFormat::switch_to_newest(&database).await.unwrap();
+    let plain = start_job_in_rows(&env, &database, request("plain")).await;
     let packed = start_job(&env, request("packed")).await.unwrap();
-    wait_until_done(&env, &packed).await;
-    assert!(read_rows_from(&env, &packed, 1 << 63).await.is_empty());
-    assert_eq!(rows().await, 1);
+
+    for job in [plain, packed] {
+        wait_until_done(&env, &job).await;
+        for first_row in [1 << 63, u64::MAX] {
+            assert!(read_rows_from(&env, &job, first_row).await.is_empty());
+        }
+    }
 }
 
 async fn job_started_by_an_earlier_version_is_finished_and_readable(database: Database) {
@@ -279,8 +260,8 @@ async fn damaged_job_ends_without_blocking_other_jobs(database: Database) {
     let damaged = begin("damaged").await;
     run("update readiness_blocks set listings = substr(listings, 1, 5)").await;
     let whole = begin("whole").await;
-    disable_packed_jobs(&database).await;
-    let lost_rows = begin("lost-rows").await;
+    let in_rows = start_request(vec![sample_listing("lost-rows")], false);
+    let lost_rows = start_job_in_rows(&before, &database, in_rows).await;
     run("delete from readiness_rows").await;
 
     let after = test_env_on(healthy_fakes(), database, &Tasks::new()).await;
@@ -304,11 +285,8 @@ async fn corrupted_job_row_is_marked_refused_and_the_next_row_is_still_checked(d
     let stopped = Tasks::new();
     stopped.stop().await;
     let before = test_env_on(healthy_fakes(), database.clone(), &stopped).await;
-    disable_packed_jobs(&database).await;
     let cars = vec![sample_listing("a"), sample_listing("b")];
-    let job = start_job(&before, start_request(cars, false))
-        .await
-        .unwrap();
+    let job = start_job_in_rows(&before, &database, start_request(cars, false)).await;
     execute!(&database, |pool| sqlx::query(damage).execute(pool)).unwrap();
 
     let after = test_env_on(healthy_fakes(), database, &Tasks::new()).await;

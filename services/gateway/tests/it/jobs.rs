@@ -30,7 +30,7 @@ tongguan_testkit::on_every_database! {
     results_say_in_a_header_whether_rows_are_still_to_come,
 }
 
-fn sample_listing(key: &str, vin: &str) -> pb::Listing {
+pub(crate) fn sample_listing(key: &str, vin: &str) -> pb::Listing {
     pb::Listing {
         key: key.into(),
         vin: vin.into(),
@@ -54,10 +54,34 @@ pub(crate) fn start_request(
     }
 }
 
-/// Makes new jobs store each car in a row of its own, as earlier versions did.
-pub(crate) async fn disable_packed_jobs(database: &Database) {
-    const SQL: &str = "delete from record_forms";
-    execute!(database, |pool| sqlx::query(SQL).execute(pool)).unwrap();
+/// Starts a job as the storage format JSON stored it, with a table row for each car.
+pub(crate) async fn start_job_in_rows(
+    env: &TestEnv,
+    database: &Database,
+    start: pb::StartReadinessJobRequest,
+) -> String {
+    const UNPACK: &str = "update readiness_jobs set packed = false where row_count = 0";
+    let mut client = readiness_client(env);
+
+    let empty = pb::StartReadinessJobRequest {
+        listings: Vec::new(),
+        more: true,
+        ..start.clone()
+    };
+    let started = client.start_readiness_job(env.request(empty)).await;
+    let job = started.unwrap().into_inner().result;
+    execute!(database, |pool| sqlx::query(UNPACK).execute(pool)).unwrap();
+
+    let cars = pb::AddToReadinessJobRequest {
+        job: job.clone(),
+        listings: start.listings,
+        ..Default::default()
+    };
+    client
+        .add_to_readiness_job(env.request(cars))
+        .await
+        .unwrap();
+    job
 }
 
 /// Waits until the job is over; the worker starts when cars arrive.

@@ -11,14 +11,13 @@ use tongguan_rpc::{Body, Tasks};
 use tongguan_storage::Database;
 
 use crate::fakes::{TestEnv, test_env, test_env_on};
-use crate::jobs::{disable_packed_jobs, wait_until_done};
+use crate::jobs::wait_until_done;
 use crate::readiness::healthy_fakes;
 use crate::short_answers::short_answer_fakes;
 
 tongguan_testkit::on_every_database! {
     tongguan_gateway::migrations();
-    uploaded_list_keeps_keys_cells_and_unreadable_rows_in_compressed_storage,
-    uploaded_list_keeps_keys_cells_and_unreadable_rows_in_uncompressed_storage,
+    uploaded_list_keeps_keys_cells_and_unreadable_rows,
 }
 
 const LIST: &str = "\u{feff}Ref,Make,First registered,Phone\n\
@@ -41,16 +40,7 @@ async fn upload_list(
     (response.status().as_u16(), json)
 }
 
-async fn uploaded_list_keeps_keys_cells_and_unreadable_rows_in_uncompressed_storage(
-    database: Database,
-) {
-    disable_packed_jobs(&database).await;
-    uploaded_list_keeps_keys_cells_and_unreadable_rows_in_compressed_storage(database).await;
-}
-
-async fn uploaded_list_keeps_keys_cells_and_unreadable_rows_in_compressed_storage(
-    database: Database,
-) {
+async fn uploaded_list_keeps_keys_cells_and_unreadable_rows(database: Database) {
     let env = test_env_on(short_answer_fakes(&Arc::default()), database, &Tasks::new()).await;
     let key = ("idempotency-key", "list-1");
 

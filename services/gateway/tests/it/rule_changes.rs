@@ -12,7 +12,7 @@ use tonic::Status;
 
 use crate::events::{recompute_hash, wait_for_events};
 use crate::fakes::{TestEnv, VIN, test_env_on};
-use crate::jobs::{disable_packed_jobs, wait_until_done};
+use crate::jobs::{start_job_in_rows, wait_until_done};
 use crate::readiness::healthy_fakes;
 
 tongguan_testkit::on_every_database! {
@@ -172,7 +172,15 @@ async fn job_without_known_versions_is_run_again_in_both_storage_formats(databas
 
     for format in ["packed", "json"] {
         ghana.set(None);
-        let stored = post(&env, "readinessJobs", json!({ "listings": listings })).await;
+        let stored = if format == "json" {
+            let start = tongguan_api::gateway::v1::StartReadinessJobRequest {
+                listings: serde_json::from_value(listings.clone()).unwrap(),
+                ..Default::default()
+            };
+            start_job_in_rows(&env, &database, start).await
+        } else {
+            post(&env, "readinessJobs", json!({ "listings": listings })).await
+        };
         ghana.set(Some("first"));
         assert_eq!(wait_until_done(&env, &stored).await.outdated, None);
 
@@ -191,8 +199,6 @@ async fn job_without_known_versions_is_run_again_in_both_storage_formats(databas
         assert_eq!(rows[1]["readiness"]["key"], "b");
         ghana.set(Some("second"));
         assert_eq!(wait_until_done(&env, &rerun).await.changed_markets, ["GH"]);
-
-        disable_packed_jobs(&database).await;
     }
 }
 

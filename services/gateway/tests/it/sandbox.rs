@@ -9,11 +9,10 @@ use tonic_types::StatusExt as _;
 
 use time::{Duration, OffsetDateTime};
 use tongguan_rpc::Tasks;
-use tongguan_storage::StorageFormat;
 
 use crate::events::with_token;
 use crate::fakes::{FakePeers, TestEnv, VIN, test_env, test_env_on, text_body};
-use crate::jobs::{disable_packed_jobs, start_request};
+use crate::jobs::start_request;
 use crate::readiness::healthy_fakes;
 
 fn request_as<M>(env: &TestEnv, tenant: &str, message: M) -> tonic::Request<M> {
@@ -334,34 +333,27 @@ async fn readiness_job_uses_the_clock_of_its_sandbox() {
         .await
         .unwrap();
 
-    disable_packed_jobs(&database).await;
     let mut client = ExportReadinessClient::new(env.gateway.clone());
-    for form in ["rows", "blocks"] {
-        let car = pb::Listing {
-            vin: VIN.into(),
-            ..Default::default()
-        };
-        let request = pb::StartReadinessJobRequest {
-            request_id: form.into(),
-            ..start_request(vec![car], false)
-        };
-        let started = client.start_readiness_job(as_exporter(&env, request));
-        let request = pb::ReadReadinessResultsRequest {
-            job: started.await.unwrap().into_inner().result,
-            ..Default::default()
-        };
-        let row = loop {
-            let rows = client.read_readiness_results(as_exporter(&env, request.clone()));
-            let mut rows = rows.await.unwrap().into_inner();
-            if let Some(row) = rows.message().await.unwrap() {
-                break row;
-            }
-            tokio::task::yield_now().await;
-        };
-        let assumed = row.readiness.unwrap().assumptions.join("; ");
-        assert!(assumed.contains("2026-08-30"), "{form}: {assumed}");
-        StorageFormat::switch_to_newest(&database).await.unwrap();
-    }
+    let car = pb::Listing {
+        vin: VIN.into(),
+        ..Default::default()
+    };
+    let request = start_request(vec![car], false);
+    let started = client.start_readiness_job(as_exporter(&env, request));
+    let request = pb::ReadReadinessResultsRequest {
+        job: started.await.unwrap().into_inner().result,
+        ..Default::default()
+    };
+    let row = loop {
+        let rows = client.read_readiness_results(as_exporter(&env, request.clone()));
+        let mut rows = rows.await.unwrap().into_inner();
+        if let Some(row) = rows.message().await.unwrap() {
+            break row;
+        }
+        tokio::task::yield_now().await;
+    };
+    let assumed = row.readiness.unwrap().assumptions.join("; ");
+    assert!(assumed.contains("2026-08-30"), "{assumed}");
 }
 
 fn create_key_request(role: &str) -> pb::CreateApiKeyRequest {

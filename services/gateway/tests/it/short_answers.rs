@@ -13,11 +13,11 @@ use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::export_readiness_client::ExportReadinessClient;
 use tongguan_api::registry::v1 as registry;
 use tongguan_rpc::Tasks;
-use tongguan_storage::{Database, StorageFormat};
+use tongguan_storage::Database;
 use tonic::Status;
 
 use crate::fakes::{FakePeers, FakeService, TestEnv, VIN, test_env, test_env_on, text_body};
-use crate::jobs::disable_packed_jobs;
+use crate::jobs::{sample_listing, start_job_in_rows, start_request};
 use crate::readiness::healthy_fakes;
 
 tongguan_testkit::on_every_database! {
@@ -366,10 +366,16 @@ async fn repeated_retry_request_does_not_restart_the_job(database: Database) {
         &Tasks::new(),
     )
     .await;
-    disable_packed_jobs(&database).await;
+    let start = pb::StartReadinessJobRequest {
+        markets: vec!["KZ".into()],
+        ..start_request(vec![sample_listing("stock-4711", VIN)], false)
+    };
 
     for form in ["rows", "blocks"] {
-        let job = start_job(&env, &["KZ"]).await;
+        let job = match form {
+            "rows" => start_job_in_rows(&env, &database, start.clone()).await,
+            _ => start_job(&env, &["KZ"]).await,
+        };
         exhaust_retries(&env, &job).await;
         let first = retry_job(&env, &job, form).await;
         assert!(!is_done(&first), "{form}");
@@ -378,7 +384,6 @@ async fn repeated_retry_request_does_not_restart_the_job(database: Database) {
         assert_eq!(wait_for_job(&env, &job, |_| true).await, ended, "{form}");
         let other = retry_job(&env, &job, &format!("{form} again")).await;
         assert!(!is_done(&other), "{form}");
-        StorageFormat::switch_to_newest(&database).await.unwrap();
     }
 }
 

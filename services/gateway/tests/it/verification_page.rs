@@ -1,6 +1,7 @@
 //! A gateway without the console verifies certificates with a form at `/`.
 
 use http::Request;
+use tongguan_api::clearance::v1::comparison::Result as ComparisonResult;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{Side, Verdict, Verification, VerifyCertificateRequest};
 use tongguan_rpc::Body;
@@ -76,7 +77,12 @@ async fn submitted_form_shows_the_verdict_and_the_escaped_signed_values() {
             comparisons: Vec::from_iter(request.seen.map(|seen| {
                 tongguan_api::clearance::v1::Comparison {
                     field: "vin".into(),
-                    agrees: seen.vin == VIN,
+                    result: if seen.vin == VIN {
+                        ComparisonResult::Agrees
+                    } else {
+                        ComparisonResult::Differs
+                    }
+                    .into(),
                     ..Default::default()
                 }
             })),

@@ -52,13 +52,6 @@ named_enum! {
     }
 }
 
-impl AnomalyKind {
-    /// The name to store for releases that do not know this kind; `None` if all releases know it.
-    pub(crate) fn name_for_older_releases(self) -> Option<&'static str> {
-        (self == Self::ItemsReferred).then(|| Self::VerdictMismatch.as_str())
-    }
-}
-
 /// A number that supports an anomaly, such as the tests of one day, with the limit that it broke.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct AnomalyFigure {

@@ -253,10 +253,7 @@ fn judge_inspector_finding(
     let (verdict, reason) = match finding.found {
         FindingResult::Conforming => (ItemVerdict::Pass, ""),
         FindingResult::Nonconforming => {
-            // An older replica reads only the reason, and must not take a note on a defect for a missing answer.
-            let reason = if finding.note.is_empty()
-                || Omission::from_released_reason(&finding.note) != Omission::Nothing
-            {
+            let reason = if finding.note.is_empty() {
                 "found not in order"
             } else {
                 &finding.note

@@ -246,8 +246,7 @@ impl Report {
         }
     }
 
-    /// The report as an older client would have sent it, which cannot tell a measured 0 from a missing value; `None` if the
-    /// report has no explicit zeros.
+    /// The report without the marks that tell a measured 0 from a missing value; `None` if it has none.
     pub(crate) fn without_zeros(&self) -> Option<Self> {
         let has_zeros = self
             .measurements

@@ -30,9 +30,6 @@ pub(crate) struct SubmitRequest {
     pub(crate) canonical: Vec<u8>,
     /// The detached JWS; empty if the body did not sign.
     pub(crate) jws: String,
-    /// The report without explicit zeros and its canonical form, if it has such zeros. Clients made before explicit zeros existed
-    /// sign this form.
-    pub(crate) without_zeros: Option<(Report, Vec<u8>)>,
     /// Notices about typed numbers that were converted.
     pub(crate) conversion_notices: Vec<Notice>,
     /// Fields that could not be read, with their paths. A report with such fields is judged only to name the other errors.

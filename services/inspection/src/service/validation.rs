@@ -80,18 +80,6 @@ impl ReportValidator {
     ) -> Result<Vec<Result<JudgedReport, Error>>, Error> {
         let stored = self.load_validation_context(caller, requests).await?;
 
-        // A body may have signed the report without its explicit zeros. Use the form that it signed.
-        let today = self.clock_and_ids.clock.today_in_china();
-        let signed_forms: Vec<_> = requests
-            .iter()
-            .map(|request| request_without_zeros_if_signed_so(request, &stored, today))
-            .collect();
-        let requests: Vec<&SubmitRequest> = signed_forms
-            .iter()
-            .zip(requests)
-            .map(|(signed, sent)| signed.as_ref().unwrap_or(sent))
-            .collect();
-
         let checks: Vec<_> = requests
             .iter()
             .map(|request| self.check_report_without_registry(caller, request, &stored))
@@ -382,7 +370,7 @@ impl ReportValidator {
         });
         let (_, reason) = request.replaces.clone().unwrap_or_default();
         Ok(JudgedReport {
-            document: document::encode_inspection_columns(self.store.format, &mut inspection)?,
+            document: document::encode_inspection_columns(&mut inspection)?,
             fingerprint: report.measurement_fingerprint(),
             inspection_versions: versions_that_retest_depends_on(
                 &inspection,
@@ -635,24 +623,6 @@ fn id_of_inspection_awaiting_confirmation(replaced: &Inspection) -> Option<Uuid>
 /// Sorts the values and removes duplicates.
 fn sorted_unique<T: Ord>(values: impl Iterator<Item = T>) -> Vec<T> {
     values.collect::<BTreeSet<T>>().into_iter().collect()
-}
-
-/// Older clients sign a report without its explicit zeros. If only that form matches the signature, returns the request in
-/// that form; otherwise `None`.
-fn request_without_zeros_if_signed_so(
-    request: &SubmitRequest,
-    stored: &ValidationContext,
-    today: Date,
-) -> Option<SubmitRequest> {
-    let (report, canonical) = request.without_zeros.as_ref()?;
-    let keys = &stored.bodies.get(&request.report.body)?.keys;
-    let is_signed =
-        |canonical: &[u8]| verify_signature(&request.jws, canonical, keys, today).is_ok();
-    (!is_signed(&request.canonical) && is_signed(canonical)).then(|| SubmitRequest {
-        report: report.clone(),
-        canonical: canonical.clone(),
-        ..request.clone()
-    })
 }
 
 /// Checks the inspections that a report replaces or repeats: they must be of the same vehicle, and in a state that allows

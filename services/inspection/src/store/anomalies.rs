@@ -141,18 +141,13 @@ pub(super) async fn insert_anomalies(
         build_query!(
             &mut *tx,
             "insert into anomalies (tenant_id, id, kind, inspection_id, body_id, vin, related, explanation, found_at, \
-             figures, evidence, standing, holds, newer_kind) ",
+             figures, evidence, standing, holds) ",
             |query| {
                 query.push_values(chunk, |mut row, anomaly| {
                     let pattern = &anomaly.pattern;
-                    let kind = pattern.kind.as_str();
-                    // If older releases do not know the kind, the column `kind` gets a name that they can read, and
-                    // `newer_kind` the real one.
-                    let legacy_name = pattern.kind.name_for_older_releases();
-
                     row.push_bind(context.tenant.as_str())
                         .push_bind(context.ids.next())
-                        .push_bind(legacy_name.unwrap_or(kind))
+                        .push_bind(pattern.kind.as_str())
                         .push_bind(anomaly.inspection)
                         .push_bind(anomaly.body)
                         .push_bind(anomaly.vin.as_str())
@@ -162,8 +157,7 @@ pub(super) async fn insert_anomalies(
                         .push_bind(Json(&pattern.figures))
                         .push_bind(Json(&pattern.evidence))
                         .push_bind(ReviewState::Open.as_str())
-                        .push_bind(pattern.requires_review)
-                        .push_bind(legacy_name.map(|_| kind));
+                        .push_bind(pattern.requires_review);
                 });
             }
         )?;

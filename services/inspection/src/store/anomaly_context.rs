@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use super::retractions::{self, RetractedFailures};
 use super::submission::{JudgedReport, Submission};
-use super::{parse_column, push_comparable_tenants_condition};
+use super::{AskingTenant, parse_column, push_comparable_tenants_condition};
 use crate::domain::anomaly::{
     AnomalyDetectionContext, OdometerReading, RelatedInspection, SimilarPhotoPair,
 };
@@ -422,7 +422,7 @@ async fn find_reports_with_same_hash(
                     query.push_bind(hash.as_str());
                     query.push(" and vin <> ").push_bind(vin.as_str());
                     query.push(" and ");
-                    push_comparable_tenants_condition(&mut query, "t", tenant);
+                    push_comparable_tenants_condition(&mut query, "t", AskingTenant::Bound(tenant));
                     query.push(format!(" order by {id_column} desc"));
                     query.push(format!(" limit {MAX_MATCHES}) as hash_{index}"));
                 }
@@ -467,7 +467,7 @@ async fn filter_existing_hashes(
                 query.push(format!(
 ") select m.hash, m.vin from m where (select t.{id_column} from {table} t where t.{hash_column} = m.hash and "
 ));
-                push_comparable_tenants_condition(&mut query, "t", tenant);
+                push_comparable_tenants_condition(&mut query, "t", AskingTenant::Bound(tenant));
                 query.push(format!(" order by t.{id_column} limit 1) is not null"));
             },
             |connection| query.build_query_as().fetch_all(&mut **connection).await

@@ -7,7 +7,9 @@ use tongguan_storage::{
 use uuid::Uuid;
 
 use super::inspections::lock_inspection;
-use super::{ChangeContext, Store, new_event, parse_column, push_comparable_tenants_condition};
+use super::{
+    AskingTenant, ChangeContext, Store, new_event, parse_column, push_comparable_tenants_condition,
+};
 use crate::domain::inspection::Inspection;
 use crate::error::Error;
 
@@ -81,7 +83,11 @@ pub(super) async fn events_for_other_tenants(
         &mut *tx,
         "select tenant_id, id from inspections where ",
         |query| {
-            push_comparable_tenants_condition(&mut query, "inspections", &context.tenant);
+            push_comparable_tenants_condition(
+                &mut query,
+                "inspections",
+                AskingTenant::Bound(&context.tenant),
+            );
             query.push(" and vin = ").push_bind(vin.as_str());
             query
                 .push(" and tenant_id <> ")

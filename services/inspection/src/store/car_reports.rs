@@ -7,7 +7,7 @@ use tongguan_storage::{self as storage, Column, Database, Lookup, PushRows as _,
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::inspections::InspectionRow;
-use super::{Store, format_comparable_tenants_condition, parse_column};
+use super::{AskingTenant, Store, parse_column, push_comparable_tenants_condition};
 use crate::domain::car_findings::TenantInspection;
 use crate::domain::inspection::Inspection;
 
@@ -65,9 +65,12 @@ impl Lookup for ReportBatchReader {
                         Column::int((offset..).take(chunk.len())),
                     ]);
                     query.push(SELECT);
-                    query
-                        .push(format_comparable_tenants_condition("i", "k"))
-                        .push(ORDER);
+                    push_comparable_tenants_condition(
+                        &mut query,
+                        "i",
+                        AskingTenant::Column("k.tenant_id"),
+                    );
+                    query.push(ORDER);
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;

@@ -1,7 +1,7 @@
-//! The stored document of an inspection. The compact format has two parts, because most readers need only the first one.
+//! The stored document of an inspection. It has two parts, because most readers need only the first one.
 
 use tongguan_storage::packed::to_json;
-use tongguan_storage::{self as storage, Dictionary, Parts, RecordColumns, StorageFormat};
+use tongguan_storage::{self as storage, Dictionary, Parts, RecordColumns};
 
 use crate::domain::inspection::Inspection;
 
@@ -13,29 +13,24 @@ pub(super) enum DetailLevel {
     Complete,
 }
 
-/// Encodes an inspection for its table. The compact format stores the summary and the details as two parts, so that a
+/// Encodes an inspection for its table. The summary and the details are two parts, so that a
 /// reader can skip the details. The inspection is borrowed mutably but left unchanged.
 pub(crate) fn encode_inspection_columns(
-    format: StorageFormat,
     inspection: &mut Inspection,
 ) -> storage::Result<RecordColumns> {
-    if format < StorageFormat::Compact {
-        return format.encode_record(Dictionary::Inspection, inspection);
-    }
-
     // The details are taken out for a moment, which saves a copy of the whole inspection.
     let details = inspection.take_details();
     let brief_json = to_json(inspection);
     let details_json = to_json(&details);
     inspection.restore_details(details);
 
-    format.encode_record_text(
+    RecordColumns::encode_text(
         Dictionary::Inspection,
         &[brief_json?, details_json?].join("\n"),
     )
 }
 
-/// Decodes an inspection from the compact format, with its details only if they are asked for.
+/// Decodes an inspection from the compact with its details only if they are asked for.
 pub(super) fn decode_compressed_inspection(
     packed: &[u8],
     detail_level: DetailLevel,

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use serde_json::json;
 use tongguan_storage::{
-    self as storage, Answers, GroupCommit, IdempotentRequest, Instant, StorageFormat, Tx,
-    build_query, chunks, execute, outbox, savepoint,
+    self as storage, Answers, GroupCommit, IdempotentRequest, Instant, Tx, build_query, chunks,
+    execute, outbox, savepoint,
 };
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -28,9 +28,7 @@ const NO_EXPIRY: &str = "9999-12-31";
 pub(crate) type SubmitOutcome = Result<Option<IdempotentResponse>, Error>;
 
 /// Commits groups of reports.
-pub(crate) struct ReportWriter {
-    pub(super) format: StorageFormat,
-}
+pub(crate) struct ReportWriter;
 
 impl GroupCommit for ReportWriter {
     type Command = Vec<Submission>;
@@ -70,9 +68,9 @@ impl GroupCommit for ReportWriter {
                     batch.iter().copied().unzip();
                 let batch_outcomes = match submissions[..] {
                     [correction] if correction.judged.inspection.supersedes.is_some() => {
-                        vec![store_correction(tx, self.format, correction, &mut events).await?]
+                        vec![store_correction(tx, correction, &mut events).await?]
                     }
-                    _ => store_batch(tx, self.format, &submissions, &mut events).await?,
+                    _ => store_batch(tx, &submissions, &mut events).await?,
                 };
                 outcomes.extend(indices.into_iter().zip(batch_outcomes));
             }
@@ -123,15 +121,12 @@ fn count_reports_storable_together(reports: &[(usize, &Submission)]) -> usize {
 /// reports of the commit.
 async fn store_correction(
     tx: &mut Tx,
-    format: StorageFormat,
     report: &Submission,
     events: &mut Vec<outbox::Event>,
 ) -> Result<SubmitOutcome, Error> {
     let stored = savepoint!(tx, Error, |tx| {
         let mut new_events = Vec::new();
-        let outcome = store_batch(tx, format, &[report], &mut new_events)
-            .await?
-            .pop();
+        let outcome = store_batch(tx, &[report], &mut new_events).await?.pop();
         let stored_response = outcome.transpose()?.flatten();
         Ok::<_, Error>((stored_response, new_events))
     })?;
@@ -146,7 +141,6 @@ async fn store_correction(
 /// `events`.
 async fn store_batch(
     tx: &mut Tx,
-    format: StorageFormat,
     reports: &[&Submission],
     events: &mut Vec<outbox::Event>,
 ) -> Result<Vec<SubmitOutcome>, Error> {
@@ -218,7 +212,7 @@ async fn store_batch(
         // A report under review differs from the one that was judged, so its outcome names the id to read from the table.
         let is_under_review = patterns.iter().any(|pattern| pattern.requires_review);
         if is_under_review {
-            put_inspection_under_review(tx, format, report).await?;
+            put_inspection_under_review(tx, report).await?;
         }
         new_anomalies.extend(
             patterns
@@ -361,7 +355,7 @@ async fn insert_inspections(
                         .push_bind(false)
                         .push("1")
                         .push_bind(&judged.document.text)
-                        .push_bind(judged.document.packed.as_deref())
+                        .push_bind(judged.document.packed.as_slice())
                         .push_bind(Instant(submission.context.at))
                         .push_bind(until.unwrap_or_else(|| NO_EXPIRY.to_owned()))
                         .push_bind(judged.inspection.is_unordered);
@@ -382,11 +376,7 @@ async fn insert_inspections(
 }
 
 /// Puts an inspection under review in the commit that stores it.
-async fn put_inspection_under_review(
-    tx: &mut Tx,
-    format: StorageFormat,
-    submission: &Submission,
-) -> storage::Result<()> {
+async fn put_inspection_under_review(tx: &mut Tx, submission: &Submission) -> storage::Result<()> {
     const UPDATE: &str = "\
         update inspections \
         set under_review = $3, document = $4, packed = $5 \
@@ -396,14 +386,14 @@ async fn put_inspection_under_review(
         under_review: true,
         ..submission.judged.inspection.as_ref().clone()
     };
-    let document = document::encode_inspection_columns(format, &mut inspection)?;
+    let document = document::encode_inspection_columns(&mut inspection)?;
 
     execute!(&mut *tx, |connection| sqlx::query(UPDATE)
         .bind(submission.context.tenant.as_str())
         .bind(inspection.id)
         .bind(true)
         .bind(&document.text)
-        .bind(document.packed.as_deref())
+        .bind(document.packed.as_slice())
         .execute(&mut **connection))?;
     Ok(())
 }

@@ -122,7 +122,7 @@ async fn mark_inspection_referred(
             and not exists (select 1 \
             from anomalies a \
             where a.tenant_id = inspections.tenant_id and a.inspection_id = inspections.id \
-                and a.newer_kind = 'items_referred')";
+                and coalesce(a.newer_kind, a.kind) = 'items_referred')";
     let rows = execute!(&mut *tx, |connection| sqlx::query(REFER)
         .bind(context.tenant.as_str())
         .bind(id)

@@ -20,7 +20,7 @@ on_every_database! { tongguan_inspection::migrations();
     dismissing_the_referral_lets_the_report_pass,
     background_scan_flags_an_old_report_whose_zeros_may_be_missing_values,
     background_scan_skips_a_report_with_explicit_zeros,
-    referral_anomaly_is_stored_so_that_older_releases_can_read_it,
+    referral_that_was_stored_under_another_kind_is_listed_by_its_own,
 }
 
 const ITEM: &str = "brake.imbalance";
@@ -296,25 +296,27 @@ async fn background_scan_skips_a_report_with_explicit_zeros(db: Database) {
     }
 }
 
-async fn referral_anomaly_is_stored_so_that_older_releases_can_read_it(db: Database) {
+async fn referral_that_was_stored_under_another_kind_is_listed_by_its_own(db: Database) {
+    // Up to version 0.7.0, the column `kind` had a name that the first releases knew.
+    const AS_BEFORE: &str = "update anomalies set kind = 'verdict_mismatch', newer_kind = kind";
     let env = TestEnv::start(db).await;
     let body = env.register_station().await;
     env.submit(report_without_values(&body, "R-1"))
         .await
         .unwrap();
-
-    const READ: &str = "select kind from anomalies";
-    let kinds: Vec<String> = on!(&env.db, |pool| sqlx::query_scalar(READ)
-        .fetch_all(pool)
-        .await)
+    on!(&env.db, |pool| sqlx::query(AS_BEFORE)
+        .execute(pool)
+        .await
+        .map(drop))
     .unwrap();
-    assert_eq!(kinds, ["verdict_mismatch"]);
 
-    let mismatches = pb::ListAnomaliesRequest {
-        kind: Kind::VerdictMismatch.into(),
-        ..Default::default()
-    };
-    let mut client = env.client.clone();
-    let response = client.list_anomalies(env.request(mismatches)).await;
-    assert_eq!(response.unwrap().into_inner().anomalies, []);
+    for (kind, count) in [(Kind::VerdictMismatch, 0), (Kind::ItemsReferred, 1)] {
+        let request = pb::ListAnomaliesRequest {
+            kind: kind.into(),
+            ..Default::default()
+        };
+        let mut client = env.client.clone();
+        let response = client.list_anomalies(env.request(request)).await;
+        assert_eq!(response.unwrap().into_inner().anomalies.len(), count);
+    }
 }

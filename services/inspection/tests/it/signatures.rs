@@ -20,7 +20,7 @@ on_every_database! { tongguan_inspection::migrations();
     signature_by_an_expired_key_is_refused,
     configuration_can_require_signatures_from_all_bodies_or_from_none,
     correction_must_be_signed_too,
-    signature_over_the_report_without_explicit_zeros_is_accepted,
+    signature_covers_a_measured_zero,
     all_invalid_keys_are_reported_together,
 }
 
@@ -136,8 +136,7 @@ async fn inspection_body_with_a_key_must_sign_the_canonical_report(db: Database)
     assert_eq!((signature.jws, signature.key.as_str()), (jws, "k-1"));
 }
 
-/// A JSON client of an older version sends `"value": 0` and signs a report that leaves it out.
-async fn signature_over_the_report_without_explicit_zeros_is_accepted(db: Database) {
+async fn signature_covers_a_measured_zero(db: Database) {
     let env = TestEnv::start(db).await;
     let signer = Signer::new();
     let body = register_body_with_keys(&env, vec![signer.key("k-1")]).await;
@@ -151,15 +150,11 @@ async fn signature_over_the_report_without_explicit_zeros_is_accepted(db: Databa
     let zero = r#""unit":"%","value":0}"#;
     assert_eq!(shown.matches(zero).count(), 1, "{shown}");
 
-    let before = shown.replace(zero, r#""unit":"%"}"#);
-    let signed = signer.sign("k-1", &before);
-    let stored = submit_signed(&env, &sent, &signed, false).await.unwrap();
-    assert_eq!(stored.verdict(), pb::Verdict::Referred);
-    let measurements = stored.report.unwrap().measurements;
-    assert!(measurements.iter().any(|measured| measured.value.is_none()));
+    let without_zero = signer.sign("k-1", &shown.replace(zero, r#""unit":"%"}"#));
+    let refused = submit_signed(&env, &sent, &without_zero, false).await;
+    assert_eq!(refused.unwrap_err().code(), Code::InvalidArgument);
 
-    sent.report_number = "R-2".into();
-    let signed = signer.sign("k-1", &shown.replace("R-1", "R-2"));
+    let signed = signer.sign("k-1", &shown);
     let stored = submit_signed(&env, &sent, &signed, false).await.unwrap();
     assert_eq!(stored.verdict(), pb::Verdict::Passed);
 }

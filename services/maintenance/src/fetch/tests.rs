@@ -45,7 +45,7 @@ fn request() -> FetchRequest {
 async fn build_fetcher(clock_and_ids: &ClockAndIds) -> Arc<SourceFetcher> {
     let database = databases::sqlite(&crate::migrations()).await;
     let tasks = Tasks::new();
-    let store = Store::open(database, &tasks).await.unwrap();
+    let store = Store::start(database, &tasks);
     let fetcher = SourceFetcher::new(&Config::default(), store, clock_and_ids.clone(), tasks);
     Arc::new(fetcher.unwrap())
 }

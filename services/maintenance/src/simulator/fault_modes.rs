@@ -8,7 +8,10 @@ use futures::StreamExt;
 use serde::{Deserialize, Serialize};
 use tokio_util::sync::CancellationToken;
 
-use super::wire_formats::{SimulatedOperation, simulated_http_response};
+use super::wire_formats::{
+    SimulatedOperation, empty_list_response_without_total, refusal_response,
+    simulated_http_response,
+};
 
 /// How a province behaves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -114,15 +117,17 @@ pub(super) async fn inject_fault_before_response(
         _ => {}
     }
 
-    let format = operation.wire_format_if_list_request()?;
+    if !operation.is_list_request() {
+        return None;
+    }
     Some(match fault_mode {
-        FaultMode::Quota => format.refusal_response("今日查询次数已用完"),
-        FaultMode::OffHours => format.refusal_response("非服务时间，服务时间为08:00-20:00"),
-        FaultMode::AuthPending => format.refusal_response("车主授权待审核"),
-        FaultMode::NotAuthorised => format.refusal_response("车主未授权"),
-        FaultMode::Unsupported => format.refusal_response("暂不支持该品牌车辆"),
-        FaultMode::BadInput => format.refusal_response("车辆识别代码格式不正确"),
-        FaultMode::EmptyWithoutTotal => format.empty_list_response_without_total(),
+        FaultMode::Quota => refusal_response("今日查询次数已用完"),
+        FaultMode::OffHours => refusal_response("非服务时间，服务时间为08:00-20:00"),
+        FaultMode::AuthPending => refusal_response("车主授权待审核"),
+        FaultMode::NotAuthorised => refusal_response("车主未授权"),
+        FaultMode::Unsupported => refusal_response("暂不支持该品牌车辆"),
+        FaultMode::BadInput => refusal_response("车辆识别代码格式不正确"),
+        FaultMode::EmptyWithoutTotal => empty_list_response_without_total(),
         FaultMode::Html => simulated_http_response(
             StatusCode::OK,
             "text/html",
@@ -155,7 +160,7 @@ pub(super) fn truncate_response_if_configured(
     operation: &SimulatedOperation,
     answer: Response<Body>,
 ) -> Response<Body> {
-    if fault_mode != FaultMode::HalfBody || operation.wire_format_if_list_request().is_none() {
+    if fault_mode != FaultMode::HalfBody || !operation.is_list_request() {
         return answer;
     }
 

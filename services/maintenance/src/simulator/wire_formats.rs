@@ -1,18 +1,12 @@
 //! Wire formats of the simulated system: maps requests to operations, and formats answers for each profile.
 
-use std::collections::BTreeMap;
-
 use axum::body::Body;
-use axum::extract::Query;
-use axum::http::{HeaderMap, Response, StatusCode, Uri};
+use axum::http::{HeaderMap, Response, StatusCode};
 use axum::response::IntoResponse;
 use serde_json::{Value, json};
 
 use super::records::RepairVisit;
-use crate::upstream::im_station_signed::sign_request;
 
-/// Secret of every simulated account.
-const SECRET: &str = "simulated";
 /// Records on one page of a list.
 const PAGE_SIZE: usize = 50;
 
@@ -21,16 +15,12 @@ const PAGE_SIZE: usize = 50;
 pub(super) enum WireFormat {
     Flat,
     Portal,
-    Chengdu,
-    Foshan,
-    Stations,
 }
 
 /// Operation that a request asks for.
 #[derive(Debug, Clone)]
 pub(super) enum SimulatedOperation {
-    Clock,
-    Token(WireFormat),
+    Token,
     Add {
         vin: String,
         visit: Box<RepairVisit>,
@@ -39,7 +29,7 @@ pub(super) enum SimulatedOperation {
         form: WireFormat,
         vin: String,
         plate: String,
-        token: Option<String>,
+        token: String,
         page: u32,
     },
     Detail {
@@ -50,12 +40,7 @@ pub(super) enum SimulatedOperation {
 
 impl SimulatedOperation {
     /// Reads a request by its path, as the real systems do.
-    pub(super) fn from_request(
-        path: &str,
-        uri: &Uri,
-        headers: &HeaderMap,
-        body: &[u8],
-    ) -> Option<Self> {
+    pub(super) fn from_request(path: &str, headers: &HeaderMap, body: &[u8]) -> Option<Self> {
         let json_body: Value = serde_json::from_slice(body).unwrap_or(Value::Null);
         let header = |name: &str| {
             headers
@@ -66,12 +51,10 @@ impl SimulatedOperation {
         };
 
         Some(match path {
-            "restservices/lcipprodatarest/lcipprogetaccesstoken/query" => {
-                Self::Token(WireFormat::Flat)
-            }
+            "restservices/lcipprodatarest/lcipprogetaccesstoken/query" => Self::Token,
             "restservices/lcipprodatarest/lcipprocarfixrecordquery/query" => parse_list_request(
                 WireFormat::Flat,
-                Some(string_or_empty(&json_body["access_token"])),
+                string_or_empty(&json_body["access_token"]),
                 &json_body,
             ),
             "restservices/lcipprodatarest/lcipprocarfixrecordadd/query" => Self::Add {
@@ -79,49 +62,19 @@ impl SimulatedOperation {
                 visit: Box::new(parse_uploaded_visit(&json_body)),
             },
             "vehicle/carfile/query" => {
-                parse_list_request(WireFormat::Portal, Some(header("accesstoken")), &json_body)
+                parse_list_request(WireFormat::Portal, header("accesstoken"), &json_body)
             }
             "vehicle/carfile/queryDetail" => Self::Detail {
                 id: string_or_empty(&json_body["repairbasicinfoId"]),
                 token: header("accesstoken"),
             },
-            "time" => Self::Clock,
-            "carhealth/token" => Self::Token(WireFormat::Chengdu),
-            "carhealth/query" => {
-                let info = &json_body["transaction"]["body"]["reqInfo"];
-                parse_list_request(
-                    WireFormat::Chengdu,
-                    Some(string_or_empty(&info["access_token"])),
-                    info,
-                )
-            }
-            "api/getAccessToken.ashx" => Self::Token(WireFormat::Foshan),
-            "api/getRepairInfo.ashx" => {
-                let json_body = parse_json_query_parameter(uri, "repairdata");
-                let token = string_or_empty(&json_body["access_token"]);
-                parse_list_request(WireFormat::Foshan, Some(token), &json_body["body"])
-            }
-            "repair/order/query" => {
-                let expected = sign_request(
-                    &header("companyidentity"),
-                    &header("nonce"),
-                    &header("timestamp"),
-                    SECRET,
-                );
-                // This format needs no token (`None`). A wrong signature gives an empty one, which is refused as unknown.
-                let token = (header("sign") != expected).then(String::new);
-                parse_list_request(WireFormat::Stations, token, &json_body)
-            }
             _ => return None,
         })
     }
 
-    /// The form of a request for a list of records; `None` for other requests.
-    pub(super) fn wire_format_if_list_request(&self) -> Option<WireFormat> {
-        match self {
-            Self::List { form, .. } => Some(*form),
-            _ => None,
-        }
+    /// True for a request for a list of records.
+    pub(super) fn is_list_request(&self) -> bool {
+        matches!(self, Self::List { .. })
     }
 
     pub(super) fn vin(&self) -> Option<&str> {
@@ -134,21 +87,13 @@ impl SimulatedOperation {
 }
 
 /// Reads the VIN, plate and page number of a request for repair records.
-fn parse_list_request(
-    form: WireFormat,
-    token: Option<String>,
-    json_body: &Value,
-) -> SimulatedOperation {
+fn parse_list_request(form: WireFormat, token: String, json_body: &Value) -> SimulatedOperation {
     // Some systems expect the vehicle in an inner object.
     let vehicle = json_body.get("basicInfo").unwrap_or(json_body);
-    let plate = ["vehicleplatenumber", "licensePlate"]
-        .iter()
-        .map(|name| string_or_empty(&vehicle[*name]))
-        .find(|text| !text.is_empty());
     SimulatedOperation::List {
         form,
         vin: string_or_empty(&vehicle["vin"]),
-        plate: plate.unwrap_or_default(),
+        plate: string_or_empty(&vehicle["vehicleplatenumber"]),
         token,
         page: json_body["pageNo"].as_u64().unwrap_or(1) as u32,
     }
@@ -156,13 +101,6 @@ fn parse_list_request(
 
 fn string_or_empty(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
-}
-
-/// Reads a parameter of the query as JSON; null if it has none.
-fn parse_json_query_parameter(uri: &Uri, name: &str) -> Value {
-    let query = Query::<BTreeMap<String, String>>::try_from_uri(uri).unwrap_or_default();
-    let value = query.get(name).map_or("", String::as_str);
-    serde_json::from_str(value).unwrap_or_default()
 }
 
 /// Reads a repair visit from the JSON that a shop uploads. Missing fields are empty.
@@ -197,34 +135,26 @@ fn parse_uploaded_visit(json_body: &Value) -> RepairVisit {
     }
 }
 
+pub(super) fn token_response(token: &str) -> Response<Body> {
+    marked_response(json!({"code": "1", "status": "获取成功", "access_token": token}))
+}
+
+/// A refusal: HTTP 200 and Chinese free text, as real systems send it.
+pub(super) fn refusal_response(status: &str) -> Response<Body> {
+    marked_response(json!({"code": "9", "status": status}))
+}
+
+pub(super) fn empty_list_response_without_total() -> Response<Body> {
+    marked_response(json!({"code": "0", "items": []}))
+}
+
+/// Marks the JSON as simulated, and wraps it in an HTTP response.
+fn marked_response(mut value: Value) -> Response<Body> {
+    value["simulated"] = json!(true);
+    json_response(&value)
+}
+
 impl WireFormat {
-    pub(super) fn token_response(self, token: &str) -> Response<Body> {
-        self.to_http_response(match self {
-            Self::Flat | Self::Foshan | Self::Stations | Self::Portal => {
-                json!({"code": "1", "status": "获取成功", "access_token": token})
-            }
-            Self::Chengdu => json!({"respInfo": {"code": "1", "access_token": token}}),
-        })
-    }
-
-    /// A refusal: HTTP 200 and Chinese free text, as real systems send it.
-    pub(super) fn refusal_response(self, status: &str) -> Response<Body> {
-        self.to_http_response(match self {
-            Self::Flat | Self::Portal | Self::Foshan => json!({"code": "9", "status": status}),
-            Self::Chengdu => json!({"respInfo": {"code": "9", "status": status}}),
-            Self::Stations => json!({"code": 9, "msg": status}),
-        })
-    }
-
-    pub(super) fn empty_list_response_without_total(self) -> Response<Body> {
-        self.to_http_response(match self {
-            Self::Flat | Self::Portal => json!({"code": "0", "items": []}),
-            Self::Foshan => json!({"code": "1", "repairList": []}),
-            Self::Chengdu => json!({"respInfo": {"code": "1", "records": []}}),
-            Self::Stations => json!({"code": 0, "data": {"list": []}}),
-        })
-    }
-
     /// One page of a vehicle's visits in this format, announcing `total` records. The portal format lists only ids and a
     /// summary.
     pub(super) fn list_response(
@@ -248,39 +178,20 @@ impl WireFormat {
                     "repairdate": visit.intake,
                     "companyname": visit.shop,
                 }),
-                _ => self.encode_visit(visit),
+                Self::Flat => self.encode_visit(visit),
             })
             .collect();
 
-        let total = Value::from(total);
-        let success = Value::from("查询成功");
-        self.to_http_response(match self {
-            Self::Flat | Self::Portal => json_object([
-                ("code", "0".into()),
-                ("status", success),
-                ("total", total),
-                ("items", items),
-            ]),
-            Self::Chengdu => {
-                let info =
-                    json_object([("code", "1".into()), ("total", total), ("records", items)]);
-                json_object([("respInfo", info)])
-            }
-            Self::Foshan => json_object([
-                ("code", "1".into()),
-                ("status", success),
-                ("total", total),
-                ("repairList", items),
-            ]),
-            Self::Stations => {
-                let data = json_object([("total", total), ("list", items)]);
-                json_object([("code", 0.into()), ("msg", "成功".into()), ("data", data)])
-            }
-        })
+        marked_response(json_object([
+            ("code", "0".into()),
+            ("status", "查询成功".into()),
+            ("total", total.into()),
+            ("items", items),
+        ]))
     }
 
     pub(super) fn detail_response(self, visit: &RepairVisit) -> Response<Body> {
-        self.to_http_response(
+        marked_response(
             json!({"code": "0", "status": "查询成功", "item": self.encode_visit(visit)}),
         )
     }
@@ -308,7 +219,7 @@ impl WireFormat {
         });
 
         match self {
-            Self::Flat | Self::Chengdu => json_object([
+            Self::Flat => json_object([
                 ("basicInfo", basic),
                 ("repairprojectlist", jobs),
                 ("vehiclepartslist", parts),
@@ -333,73 +244,13 @@ impl WireFormat {
                     ("vehiclepartslist", parts),
                 ])
             }
-            Self::Foshan => {
-                let mut flat = basic;
-                flat["vehicleplatecolor"] = json!("蓝");
-                flat["repairProjectList"] = jobs;
-                flat["vehiclePartsList"] = parts;
-                flat
-            }
-            Self::Stations => encode_visit_in_station_format(visit),
         }
     }
-
-    /// Marks the JSON as simulated and wraps it in an HTTP response. Foshan's system answers in GBK.
-    fn to_http_response(self, mut value: Value) -> Response<Body> {
-        value["simulated"] = json!(true);
-        if self == Self::Foshan {
-            let text = value.to_string();
-            let (gbk, _, _) = encoding_rs::GBK.encode(&text);
-            return simulated_http_response(
-                StatusCode::OK,
-                "text/plain; charset=GBK",
-                gbk.into_owned(),
-            );
-        }
-        json_response(&value)
-    }
-}
-
-/// A visit in the format of the emission-repair stations, which number their jobs and parts from 1.
-fn encode_visit_in_station_format(visit: &RepairVisit) -> Value {
-    let items: Vec<Value> = (1..).zip(&visit.jobs).map(|(number, (name, hours))| {
-            json!({"itemSeq": number, "itemName": name, "settlementTime": hours})
-        }).collect();
-    let parts: Vec<Value> = (1..)
-        .zip(&visit.parts)
-        .map(|(number, (name, count, code))| {
-            json!({"partSeq": number, "partName": name, "partUnitNumber": count, "partNo": code})
-        })
-        .collect();
-
-    json!({
-        "licensePlate": visit.plate,
-        "vin": visit.vin,
-        "stationName": visit.shop,
-        "stationCode": visit.shop_code,
-        "incomingDate": add_dashes_to_date(&visit.intake),
-        "settlementDate": add_dashes_to_date(&visit.settled),
-        "repairMileage": visit.mileage,
-        "settlementSeq": visit.list,
-        "entrustRepair": visit.fault,
-        "repairItems": {"items": items, "subtotal": 0},
-        "repairParts": {"parts": parts, "subtotal": 0},
-    })
 }
 
 /// Makes a JSON object. Unlike `json!`, it does not copy the values.
 fn json_object<const N: usize>(fields: [(&str, Value); N]) -> Value {
     fields.into_iter().collect()
-}
-
-/// Converts `yyyyMMdd` to `yyyy-MM-dd`; other texts stay unchanged.
-fn add_dashes_to_date(day: &str) -> String {
-    let is_compact = day.len() == 8 && day.bytes().all(|byte| byte.is_ascii_digit());
-    if is_compact {
-        format!("{}-{}-{}", &day[..4], &day[4..6], &day[6..])
-    } else {
-        day.to_owned()
-    }
 }
 
 pub(super) fn json_response(value: &Value) -> Response<Body> {

@@ -56,7 +56,7 @@ impl GroupCommit for AnswerBatchWriter {
                         .push_bind(new.answer.consent.as_str())
                         .push_bind(new.answer.outcome.as_str())
                         .push_bind(&new.record.text)
-                        .push_bind(new.record.packed.as_deref())
+                        .push_bind(new.record.packed.as_slice())
                         .push_bind(new.raw.as_slice())
                         .push_bind(Instant(new.answer.fetched_at));
                 });

@@ -99,8 +99,8 @@ fn idempotency_key(key: &str) -> IdempotentRequest {
     IdempotentRequest::new(&tenant(), "StartLookup", key, b"body", noon())
 }
 
-async fn open_store(db: Database) -> Store {
-    Store::open(db, &Tasks::new()).await.unwrap()
+fn open_store(db: Database) -> Store {
+    Store::start(db, &Tasks::new())
 }
 
 /// Starts the lookup `id` and returns the id of the lookup that answers it.
@@ -120,7 +120,7 @@ async fn start_lookup(store: &Store, key: &str, id: u128) -> Uuid {
 }
 
 async fn save_answer(store: &Store, answer: &SourceResponse, raw: &[u8]) {
-    let (record, _) = store.encode_answer(answer, raw).unwrap();
+    let (record, _) = Store::encode_answer(answer, raw).unwrap();
     let stored = store
         .save_answer(
             &tenant(),
@@ -149,7 +149,7 @@ async fn purge_vehicle(store: &Store, event: u128, consent: &str) -> PurgeCounts
 }
 
 async fn the_newest_answer_round_trips(db: Database) {
-    let store = open_store(db).await;
+    let store = open_store(db);
     let later = noon() + time::Duration::HOUR;
     for (id, at) in [(2, later), (1, noon())] {
         save_answer(&store, &sample_response(id, at), b"sealed").await;
@@ -170,7 +170,7 @@ async fn the_newest_answer_round_trips(db: Database) {
 }
 
 async fn answer_and_lease_from_a_clock_that_was_ahead_hide_nothing(db: Database) {
-    let store = open_store(db).await;
+    let store = open_store(db);
     let (next_year, lease) = (noon() + time::Duration::days(365), time::Duration::MINUTE);
     start_lookup(&store, "a", 1).await;
     store
@@ -195,7 +195,7 @@ async fn answer_and_lease_from_a_clock_that_was_ahead_hide_nothing(db: Database)
 }
 
 async fn repeated_request_returns_the_open_lookup(db: Database) {
-    let store = open_store(db).await;
+    let store = open_store(db);
     let id = Uuid::from_u128(1);
     for (key, lookup_id) in [("a", 1), ("b", 2), ("a", 3)] {
         assert_eq!(
@@ -228,7 +228,7 @@ async fn repeated_request_returns_the_open_lookup(db: Database) {
 }
 
 async fn only_one_worker_claims_a_lookup(db: Database) {
-    let store = open_store(db).await;
+    let store = open_store(db);
     start_lookup(&store, "a", 1).await;
     let now = noon();
     let terms = LeaseTerms::new(now, time::Duration::minutes(2));
@@ -266,7 +266,7 @@ async fn only_one_worker_claims_a_lookup(db: Database) {
 }
 
 async fn worker_with_a_stale_lease_changes_nothing(db: Database) {
-    let store = open_store(db).await;
+    let store = open_store(db);
     start_lookup(&store, "a", 1).await;
     let claimed = store
         .claim_due_lookups("one", LeaseTerms::new(noon(), time::Duration::MINUTE), 1)
@@ -305,7 +305,7 @@ async fn worker_with_a_stale_lease_changes_nothing(db: Database) {
 }
 
 async fn retention_erases_raw_bytes_before_parsed_responses(db: Database) {
-    let store = open_store(db).await;
+    let store = open_store(db);
     let days = time::Duration::days;
     save_answer(&store, &sample_response(1, noon() - days(100)), b"sealed").await;
     save_answer(&store, &sample_response(2, noon()), b"sealed").await;
@@ -336,7 +336,7 @@ async fn retention_erases_raw_bytes_before_parsed_responses(db: Database) {
 }
 
 async fn an_answer_is_not_stored_if_its_vehicle_was_purged_since_its_request(db: Database) {
-    let store = open_store(db).await;
+    let store = open_store(db);
     let latest = async || {
         let found = store
             .find_answer_and_purge_number(&tenant(), &vin(), "zhejiang", noon())
@@ -345,7 +345,7 @@ async fn an_answer_is_not_stored_if_its_vehicle_was_purged_since_its_request(db:
     };
     let stored = async |id, purge| {
         let answer = sample_response(id, noon());
-        let encoded = store.encode_answer(&answer, b"").unwrap();
+        let encoded = Store::encode_answer(&answer, b"").unwrap();
         store
             .save_answer(&tenant(), &vin(), answer.into(), encoded, purge)
             .await
@@ -385,12 +385,12 @@ async fn is_purge_waiting(db: &Database) -> bool {
 }
 
 async fn a_purge_erases_an_answer_that_is_being_stored(db: Database) {
-    let store = open_store(db.clone()).await;
+    let store = open_store(db.clone());
     let answer = sample_response(1, noon());
     let new_answer = NewAnswer {
         tenant: tenant(),
         vin: vin(),
-        record: store.encode_answer(&answer, b"").unwrap().0,
+        record: Store::encode_answer(&answer, b"").unwrap().0,
         answer: answer.into(),
         raw: Vec::new(),
         vehicle: vehicle_hash(&tenant(), &vin()),
@@ -429,7 +429,7 @@ async fn key_rotation_is_complete_only_if_every_raw_answer_can_be_decrypted(db: 
         encryption::build_encryptor(&config).unwrap()
     };
 
-    let store = open_store(db).await;
+    let store = open_store(db);
     for (id, key) in [(1, "1"), (2, "2")] {
         let answer = sample_response(id, noon());
         let context = format!("{}/{}", tenant(), answer.id);

@@ -185,23 +185,14 @@ fn build_request(
     request: &SourceRequest,
 ) -> Result<reqwest::RequestBuilder, SourceRequestError> {
     let address = format!("{}{}", config.base_url, request.path);
-    let url = if request.query.is_empty() {
-        Url::parse(&address)
-    } else {
-        Url::parse_with_params(&address, &request.query)
-    };
-    let url =
-        url.map_err(|_| SourceRequestError::Transport("the source's base_url is not a valid URL"))?;
+    let url = Url::parse(&address)
+        .map_err(|_| SourceRequestError::Transport("the source's base_url is not a valid URL"))?;
 
-    let mut builder = if request.get {
-        client.get(url)
-    } else {
-        client
-            .post(url)
-            .header("content-type", request.content_type)
-            .body(request.body.clone())
-    };
-    builder = builder.timeout(Duration::from_millis(config.timeout_ms));
+    let mut builder = client
+        .post(url)
+        .header("content-type", "application/json;charset=UTF-8")
+        .body(request.body.clone())
+        .timeout(Duration::from_millis(config.timeout_ms));
     for (name, value) in &request.headers {
         builder = builder.header(*name, value);
     }

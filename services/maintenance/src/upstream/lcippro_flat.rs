@@ -26,11 +26,8 @@ impl WireProfile for FlatJsonProfile {
         "its query is assumed: the name of the operation was derived from that of the upload, and it has never met a real system"
     }
 
-    fn token_request(&self, session: &SourceSession<'_>) -> Option<SourceRequest> {
-        Some(SourceRequest::post(
-            self.dialect.token_path.clone(),
-            &session.credentials(),
-        ))
+    fn token_request(&self, session: &SourceSession<'_>) -> SourceRequest {
+        SourceRequest::post(self.dialect.token_path.clone(), &session.credentials())
     }
 
     fn read_token(&self, body: &Value) -> Result<String, SourceRefusal> {

@@ -46,7 +46,6 @@ pub async fn try_login(id: &str, config: &SourceConfig, clock_and_ids: ClockAndI
     };
 
     match upstream.request_token().await {
-        Ok(token) if token.is_empty() => Login::NotTried("its protocol has no login"),
         Ok(_) => Login::Accepted,
         Err(SourceRequestError::NotAdmitted(_)) => {
             Login::NotTried("its configured hours or limits allow no request now")
@@ -62,7 +61,6 @@ impl SourceClient {
             .admit()
             .await
             .map_err(SourceRequestError::NotAdmitted)?;
-        let now = self.fetch_source_time(&permit).await?;
-        self.get_or_renew_token(&permit, now).await
+        self.get_or_renew_token(&permit).await
     }
 }

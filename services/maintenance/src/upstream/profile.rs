@@ -5,10 +5,7 @@
 use std::borrow::Cow;
 
 use serde_json::{Value, json};
-use time::OffsetDateTime;
-use time::macros::format_description;
-use tongguan_vocabulary::{CHINA_OFFSET, Vin};
-use uuid::Uuid;
+use tongguan_vocabulary::Vin;
 
 use super::provinces::ProtocolDialect;
 use super::read;
@@ -23,32 +20,19 @@ pub(crate) struct VehicleToLookUp {
     pub(crate) plate: String,
 }
 
-/// Credentials and time for requests to a source.
+/// Credentials for requests to a source.
 #[derive(Clone)]
 pub(crate) struct SourceSession<'a> {
     pub(crate) company: &'a str,
     pub(crate) secret: &'a str,
-    /// Empty for profiles without a token.
+    /// Empty in the request for a token.
     pub(crate) token: &'a str,
-    /// Current time, by the source's own clock if it has one.
-    pub(crate) now: OffsetDateTime,
-    /// Random value from which each request derives its own nonce.
-    pub(crate) nonce: Uuid,
 }
 
 impl SourceSession<'_> {
     /// Company code and password, as the systems of this family expect them in a token request.
     pub(super) fn credentials(&self) -> Value {
         json!({"companycode": self.company, "companypassword": self.secret})
-    }
-
-    /// Day and time in China, as some systems expect them in each message.
-    pub(super) fn date_time_header(&self) -> Value {
-        let local = self.now.to_offset(CHINA_OFFSET);
-        json!({
-            "date": local.format(format_description!("[year][month][day]")).unwrap_or_default(),
-            "time": local.format(format_description!("[hour][minute][second]")).unwrap_or_default(),
-        })
     }
 
     /// Request for a page of records, in the form of the common product family.
@@ -62,31 +46,18 @@ impl SourceSession<'_> {
     }
 }
 
+/// A POST with JSON.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SourceRequest {
-    /// GET if true, otherwise POST.
-    pub(crate) get: bool,
     pub(crate) path: Cow<'static, str>,
-    pub(crate) query: Vec<(&'static str, String)>,
     pub(crate) headers: Vec<(&'static str, String)>,
-    pub(crate) content_type: &'static str,
     pub(crate) body: String,
 }
 
 impl SourceRequest {
-    pub(crate) fn get(path: &'static str, query: Vec<(&'static str, String)>) -> Self {
-        Self {
-            get: true,
-            path: path.into(),
-            query,
-            ..Self::default()
-        }
-    }
-
     pub(crate) fn post(path: impl Into<Cow<'static, str>>, body: &Value) -> Self {
         Self {
             path: path.into(),
-            content_type: "application/json;charset=UTF-8",
             body: body.to_string(),
             ..Self::default()
         }
@@ -99,13 +70,8 @@ pub(crate) trait WireProfile: Send + Sync {
     /// Says which parts of the protocol are assumed, and what was tried.
     fn describe_basis(&self) -> &'static str;
 
-    /// Request for the source's time, if its messages must carry that time.
-    fn clock_request(&self) -> Option<SourceRequest> {
-        None
-    }
-
-    /// Request for a token, if the source needs one.
-    fn token_request(&self, session: &SourceSession<'_>) -> Option<SourceRequest>;
+    /// Request for a token.
+    fn token_request(&self, session: &SourceSession<'_>) -> SourceRequest;
     fn read_token(&self, body: &Value) -> Result<String, SourceRefusal> {
         read_granted_token(body, "1")
     }
@@ -144,13 +110,7 @@ pub(super) fn read_granted_token(
 
 pub(crate) const PAGE_SIZE: u32 = 50;
 
-pub(crate) const NAMES: [&str; 5] = [
-    "lcippro_flat",
-    "shanghai_portal",
-    "chengdu_transaction",
-    "foshan_get",
-    "im_station_signed",
-];
+pub(crate) const NAMES: [&str; 2] = ["lcippro_flat", "shanghai_portal"];
 
 /// Finds a profile by name, with the dialect of a province.
 pub(crate) fn profile_by_name(
@@ -162,9 +122,6 @@ pub(crate) fn profile_by_name(
             dialect: dialect.clone(),
         }),
         "shanghai_portal" => Box::new(super::shanghai_portal::ShanghaiPortalProfile),
-        "chengdu_transaction" => Box::new(super::chengdu_transaction::ChengduProfile),
-        "foshan_get" => Box::new(super::foshan_get::FoshanProfile),
-        "im_station_signed" => Box::new(super::im_station_signed::EmissionRepairStationProfile),
         _ => return None,
     })
 }

@@ -114,7 +114,10 @@ fn prepare_adapter(config: &SourceConfig) -> Result<Adapter, &'static str> {
     if !matches!(url.scheme(), "http" | "https") || url.as_str() != format!("{origin}/") {
         return Err(MALFORMED);
     }
-    if !config.token.is_empty() && url.scheme() == "http" && !is_loopback(&url) {
+    let is_local = url
+        .host_str()
+        .is_some_and(tongguan_vocabulary::is_loopback_host);
+    if !config.token.is_empty() && url.scheme() == "http" && !is_local {
         return Err(
             "the token would be sent without encryption; use https, or an adapter on 127.0.0.1",
         );
@@ -122,10 +125,4 @@ fn prepare_adapter(config: &SourceConfig) -> Result<Adapter, &'static str> {
 
     let timeout = Duration::from_millis(config.timeout_ms);
     Adapter::new(&origin, &config.token, timeout).ok_or(MALFORMED)
-}
-
-fn is_loopback(url: &Url) -> bool {
-    let host = url.host_str().unwrap_or_default();
-    let address = host.trim_matches(['[', ']']).parse::<std::net::IpAddr>();
-    host == "localhost" || address.is_ok_and(|address| address.is_loopback())
 }

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
+use tongguan_text::Charset;
 
 use crate::domain::fields::{FIELDS, matches_any_alias};
 use crate::domain::outcome::Outcome;
@@ -29,14 +30,7 @@ struct RefusalPhrases {
 
 /// Parses the JSON of an answer. An HTML page, half a body or anything else is not an answer, whatever the HTTP status says.
 pub(crate) fn parse_json(bytes: &[u8]) -> Result<Value, SourceRefusal> {
-    // Skip a UTF-8 byte order mark.
-    let bytes = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
-    let text = match std::str::from_utf8(bytes) {
-        Ok(text) => text.into(),
-        // GB 18030 includes all of GBK. Other bytes become replacement characters, and are then rarely valid JSON.
-        Err(_) => encoding_rs::GB18030.decode_without_bom_handling(bytes).0,
-    };
-
+    let text = tongguan_text::decode(bytes, Charset::FromChina).text;
     match serde_json::from_str(&text) {
         Ok(value @ (Value::Object(_) | Value::Array(_))) => Ok(value),
         _ => Err(SourceRefusal::InvalidResponse),
@@ -258,8 +252,8 @@ mod tests {
             Err(SourceRefusal::InvalidResponse)
         );
         assert_eq!(parse_json(b"null"), Err(SourceRefusal::InvalidResponse));
-        let gbk = encoding_rs::GBK.encode("{\"status\":\"查询成功\"}").0;
-        assert_eq!(parse_json(&gbk).unwrap()["status"], "查询成功");
+        let gbk = b"{\"status\":\"\xb2\xe9\xd1\xaf\xb3\xc9\xb9\xa6\"}";
+        assert_eq!(parse_json(gbk).unwrap()["status"], "查询成功");
     }
 
     #[test]

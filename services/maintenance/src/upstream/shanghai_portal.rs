@@ -16,8 +16,8 @@ impl WireProfile for ShanghaiPortalProfile {
         "its query follows the public code of Shanghai's portal, and it has never met a real system"
     }
 
-    fn token_request(&self, session: &SourceSession<'_>) -> Option<SourceRequest> {
-        Some(SourceRequest::post(TOKEN_PATH, &session.credentials()))
+    fn token_request(&self, session: &SourceSession<'_>) -> SourceRequest {
+        SourceRequest::post(TOKEN_PATH, &session.credentials())
     }
 
     fn list_request(

@@ -75,28 +75,22 @@ fn render_rows(rows: &[RawRepairRow]) -> String {
 }
 
 #[test]
-fn every_wire_profile_parses_its_sample_response() {
-    for name in [
-        "lcippro_flat",
-        "chengdu_transaction",
-        "foshan_get",
-        "im_station_signed",
-    ] {
-        let profile = profile_by_name(name).unwrap();
-        let page = profile
-            .read_list(&read::parse_json(&read_golden_file(name, "list.json")).unwrap())
-            .unwrap();
+fn flat_profile_parses_its_sample_response() {
+    let name = "lcippro_flat";
+    let profile = profile_by_name(name).unwrap();
+    let page = profile
+        .read_list(&read::parse_json(&read_golden_file(name, "list.json")).unwrap())
+        .unwrap();
 
-        let actual = format!(
-            "total {:?}, unreadable {}, as of {:?}\n{}",
-            page.total,
-            page.unreadable,
-            page.as_of,
-            render_rows(&page.rows)
-        );
-        let expected = String::from_utf8(read_golden_file(name, "expected.txt")).unwrap();
-        assert_eq!(actual, expected, "{name}");
-    }
+    let actual = format!(
+        "total {:?}, unreadable {}, as of {:?}\n{}",
+        page.total,
+        page.unreadable,
+        page.as_of,
+        render_rows(&page.rows)
+    );
+    let expected = String::from_utf8(read_golden_file(name, "expected.txt")).unwrap();
+    assert_eq!(actual, expected);
 }
 
 #[test]
@@ -267,30 +261,7 @@ fn sample_session() -> SourceSession<'static> {
         company: "330000000000001",
         secret: "s3cret",
         token: "t",
-        now: tongguan_testkit::noon(),
-        nonce: uuid::Uuid::from_u128(7),
     }
-}
-
-#[test]
-fn each_page_is_signed_with_its_own_nonce() {
-    let profile = profile_by_name("im_station_signed").unwrap();
-    let vehicle = sample_vehicle();
-    let session = sample_session();
-    let signed = |page| profile.list_request(&vehicle, &session, page).headers;
-    let first = signed(1);
-    let second = signed(2);
-
-    let value = |headers: &[(&'static str, String)], name| {
-        headers
-            .iter()
-            .find(|(header, _)| *header == name)
-            .unwrap()
-            .1
-            .clone()
-    };
-    assert_ne!(value(&first, "nonce"), value(&second, "nonce"));
-    assert_ne!(value(&first, "sign"), value(&second, "sign"));
 }
 
 #[test]
@@ -302,17 +273,16 @@ fn plate_is_sent_only_in_request_bodies() {
     for name in profile::NAMES {
         let profile = profile_by_name(name).unwrap();
         let requests = [
-            profile.clock_request(),
-            profile.token_request(&session),
+            Some(profile.token_request(&session)),
             Some(profile.list_request(&vehicle, &session, 1)),
             profile.detail_request("1", &session),
         ];
         for request in requests.into_iter().flatten() {
-            let outside = format!("{}{:?}{:?}", request.path, request.query, request.headers);
+            let outside = format!("{}{:?}", request.path, request.headers);
             assert!(!outside.contains("A12345"), "{name}: {outside}");
             in_bodies += u32::from(request.body.contains("浙A12345"));
         }
     }
 
-    assert_eq!(in_bodies, 4, "every profile that has a body sends it there");
+    assert_eq!(in_bodies, profile::NAMES.len() as u32);
 }

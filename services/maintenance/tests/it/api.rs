@@ -38,13 +38,7 @@ async fn every_wire_profile_yields_the_same_history(database: Database) {
     )
     .await;
     let mut visits_by_source = Vec::new();
-    for source in [
-        "zhejiang",
-        "shanghai",
-        "sichuan",
-        "guangdong",
-        "im_stations",
-    ] {
+    for source in ["zhejiang", "shanghai"] {
         let history = env.look_up(lookup_request(VIN, source)).await.unwrap();
 
         assert_eq!(
@@ -99,41 +93,40 @@ async fn every_fault_mode_maps_to_its_outcome(database: Database) {
     )
     .await;
 
-    for source in ["zhejiang", "sichuan", "guangdong", "im_stations"] {
-        for (fault_mode, outcome) in [
-            (FaultMode::Down, Outcome::UpstreamDown),
-            (FaultMode::Hang, Outcome::UpstreamDown),
-            (FaultMode::Html, Outcome::UpstreamDown),
-            (FaultMode::Garbage, Outcome::UpstreamDown),
-            (FaultMode::HalfBody, Outcome::UpstreamDown),
-            (FaultMode::EmptyWithoutTotal, Outcome::UpstreamDown),
-            (FaultMode::Quota, Outcome::Quota),
-            (FaultMode::OffHours, Outcome::OffHours),
-            (FaultMode::AuthPending, Outcome::AuthPending),
-            (FaultMode::NotAuthorised, Outcome::NotAuthorised),
-            (FaultMode::Unsupported, Outcome::Unsupported),
-            (FaultMode::BadInput, Outcome::BadInput),
-            (FaultMode::MissingRows, Outcome::FoundPartial),
-            (FaultMode::Slow(5), Outcome::Found),
-        ] {
-            env.set_mood(source, fault_mode).await;
-            // The answer must be newer than zero, so no cached failure is returned.
-            let mut uncached = lookup_request(VIN, source);
-            uncached.max_age = Some(pbjson_types::Duration::default());
-            let history = env.look_up(uncached).await.unwrap();
-            assert_eq!(
-                history.outcome(),
-                outcome,
-                "{source} {fault_mode:?}: {}",
-                history.sources[0].detail
-            );
-            let nothing_known = !matches!(outcome, Outcome::Found | Outcome::FoundPartial);
-            assert_eq!(
-                history.records.is_empty(),
-                nothing_known,
-                "{source} {fault_mode:?}"
-            );
-        }
+    let source = "zhejiang";
+    for (fault_mode, outcome) in [
+        (FaultMode::Down, Outcome::UpstreamDown),
+        (FaultMode::Hang, Outcome::UpstreamDown),
+        (FaultMode::Html, Outcome::UpstreamDown),
+        (FaultMode::Garbage, Outcome::UpstreamDown),
+        (FaultMode::HalfBody, Outcome::UpstreamDown),
+        (FaultMode::EmptyWithoutTotal, Outcome::UpstreamDown),
+        (FaultMode::Quota, Outcome::Quota),
+        (FaultMode::OffHours, Outcome::OffHours),
+        (FaultMode::AuthPending, Outcome::AuthPending),
+        (FaultMode::NotAuthorised, Outcome::NotAuthorised),
+        (FaultMode::Unsupported, Outcome::Unsupported),
+        (FaultMode::BadInput, Outcome::BadInput),
+        (FaultMode::MissingRows, Outcome::FoundPartial),
+        (FaultMode::Slow(5), Outcome::Found),
+    ] {
+        env.set_mood(source, fault_mode).await;
+        // The answer must be newer than zero, so no cached failure is returned.
+        let mut uncached = lookup_request(VIN, source);
+        uncached.max_age = Some(pbjson_types::Duration::default());
+        let history = env.look_up(uncached).await.unwrap();
+        assert_eq!(
+            history.outcome(),
+            outcome,
+            "{source} {fault_mode:?}: {}",
+            history.sources[0].detail
+        );
+        let nothing_known = !matches!(outcome, Outcome::Found | Outcome::FoundPartial);
+        assert_eq!(
+            history.records.is_empty(),
+            nothing_known,
+            "{source} {fault_mode:?}"
+        );
     }
 
     env.set_mood("hunan", FaultMode::Well).await;

@@ -60,8 +60,7 @@ async fn logs_never_contain_a_vin_or_plate() {
     )
     .await;
 
-    // Guangdong is queried by GET with the VIN in the query; the plate is not sent.
-    for source in ["zhejiang", "shanghai", "guangdong", "im_stations"] {
+    for source in ["zhejiang", "shanghai"] {
         for fault_mode in [
             FaultMode::Well,
             FaultMode::Down,

@@ -28,7 +28,7 @@ async fn all_invalid_source_settings_are_refused_at_start() {
         base_url.clone_into(&mut source.base_url);
     }
     let hunan = config.sources.get_mut("hunan").unwrap();
-    "telex".clone_into(&mut hunan.profile);
+    "foshan_get".clone_into(&mut hunan.profile);
     "8-20".clone_into(&mut hunan.hours);
 
     let served = serve(

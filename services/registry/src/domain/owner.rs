@@ -16,7 +16,7 @@ pub(crate) struct Owner {
     pub(crate) address: String,
 }
 
-/// What the vault holds about one person. Each author has an entry of its own, so that nobody reads or
+/// The encrypted record of one person. Each author has an entry of its own, so that nobody reads or
 /// overwrites another's by naming the same identity document.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct OwnerEntries {

@@ -42,7 +42,6 @@ impl Service {
             let step = BackfillStep {
                 authorities: self.authorities.to_vec(),
                 at: self.clock_and_ids.clock.now(),
-                format: self.store.format,
             };
             match self.store.run_backfill_step(step).await? {
                 0 => return Ok(total),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use sqlx::types::Json;
 use time::OffsetDateTime;
-use tongguan_storage::{self as storage, StorageFormat, Tx, execute, locking, on};
+use tongguan_storage::{self as storage, Tx, execute, locking, on};
 use tongguan_vocabulary::{Ids, Tenant, Vin};
 
 use super::conflict_flags::CrossTenantIdentifierHashes;
@@ -20,7 +20,6 @@ pub(crate) struct BackfillStep {
     /// A restriction in the tenant of an authority counts as recorded by that authority.
     pub(crate) authorities: Vec<Tenant>,
     pub(crate) at: OffsetDateTime,
-    pub(crate) format: StorageFormat,
 }
 
 #[derive(sqlx::FromRow)]
@@ -83,7 +82,6 @@ pub(super) async fn backfill_vehicles(
             document: String::new(),
             at: step.at,
             event: ids.next(),
-            format: step.format,
         };
         store_identifier_hashes(tx, &context.tenant, &vehicle).await?;
 

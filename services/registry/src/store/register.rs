@@ -270,7 +270,7 @@ impl<'a> RegistrationBatch<'a> {
             Column::text(contexts().map(|context| context.document.as_str())),
             Column::Json(indices.iter().map(|_| "null".into()).collect()),
             Column::Json(rows().map(|row| row.snapshot.text.get().into()).collect()),
-            Column::MaybeBytes(rows().map(|row| row.snapshot.packed.clone()).collect()),
+            Column::Bytes(rows().map(|row| row.snapshot.packed.as_slice()).collect()),
             Column::at(contexts().map(|context| context.at)),
             text(|details| &details.engine_number),
             text(|details| &details.battery_id),

@@ -64,7 +64,7 @@ impl NewVehicleRow {
         vehicle: Vehicle,
         owner: Option<OwnerRecord>,
     ) -> Result<Self, storage::Error> {
-        let snapshot = VehicleSnapshot::encode(context.format, &vehicle)?;
+        let snapshot = VehicleSnapshot::encode(&vehicle)?;
         let links = CrossTenantIdentifierHashes::for_vehicle(&context.tenant, &vehicle);
         let bans = vehicle.implied_bans().into_iter().collect();
 

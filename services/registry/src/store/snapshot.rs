@@ -3,7 +3,7 @@
 use serde::de::DeserializeOwned;
 use sqlx::types::{Json, JsonRawValue};
 use tongguan_storage::packed::decode_packed_or_json;
-use tongguan_storage::{self as storage, Dictionary, RecordColumns, StorageFormat};
+use tongguan_storage::{self as storage, Dictionary, RecordColumns};
 
 use crate::domain::Vehicle;
 
@@ -16,13 +16,8 @@ pub(crate) struct VehicleSnapshot {
 
 impl VehicleSnapshot {
     /// The column values for a vehicle.
-    pub(super) fn encode(
-        format: StorageFormat,
-        vehicle: &Vehicle,
-    ) -> storage::Result<RecordColumns> {
-        format
-            .compact_or_json()
-            .encode_record(Dictionary::Vehicle, vehicle)
+    pub(super) fn encode(vehicle: &Vehicle) -> storage::Result<RecordColumns> {
+        RecordColumns::encode(Dictionary::Vehicle, vehicle)
     }
 
     pub(super) fn into_vehicle(self) -> storage::Result<Vehicle> {

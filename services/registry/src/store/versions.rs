@@ -105,7 +105,7 @@ async fn update_current_row(
         .as_ref()
         .map(|transfer| transfer.exporter.as_str());
     let change = serde_json::json!(change);
-    let snapshot = VehicleSnapshot::encode(context.format, after)?;
+    let snapshot = VehicleSnapshot::encode(after)?;
     let links = CrossTenantIdentifierHashes::for_vehicle(&context.tenant, after);
 
     execute!(&mut *tx, |connection| sqlx::query(UPDATE)
@@ -135,7 +135,7 @@ async fn update_current_row(
             after.identifier_on_certificate(IdentifierKind::Battery)
         ))
         .bind(tenant_scoped_identifier_hash(tenant, &after.details.plate))
-        .bind(snapshot.packed.as_deref())
+        .bind(snapshot.packed.as_slice())
         .bind(links.engine)
         .bind(links.battery)
         .bind(links.plate)

@@ -16,7 +16,7 @@ pub(crate) fn name_folder_beside(data_folder: &Path) -> Option<PathBuf> {
     Some(named.with_file_name(name))
 }
 
-/// That folder, if it can be written or created. It is not created beside a volume, because it would
+/// The folder of backups beside the data folder, if it can be written or created. It is not created beside a volume, because it would
 /// then end with the container.
 pub(crate) fn find_usable_folder_beside(data_folder: &Path) -> Option<PathBuf> {
     let beside = name_folder_beside(data_folder)?;

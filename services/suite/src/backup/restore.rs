@@ -8,10 +8,11 @@ use tongguan_runtime::Installation as _;
 use tongguan_runtime::lost_data::marker::{is_marker, path_of_restore};
 use tongguan_storage::backup::{self, BackupError};
 use tongguan_storage::durable;
+use tongguan_storage::private::create_or_close_folder;
 
 use super::{
-    Error, Manifest, ManifestEntry, Result, add_path_to_error, copy_file, create_private_folder,
-    file_size_and_sha256, join_path, list_sqlite_files,
+    Error, Manifest, ManifestEntry, Result, add_path_to_error, copy_file, file_size_and_sha256,
+    join_path, list_sqlite_files,
 };
 use crate::{Role, Settings};
 
@@ -81,7 +82,7 @@ pub async fn restore_backup(
     let copies = list_missing_files(settings, manifest, &new_roles)?;
 
     let data_folder = &settings.data.folder;
-    add_path_to_error(data_folder, create_private_folder(data_folder))?;
+    add_path_to_error(data_folder, create_or_close_folder(data_folder))?;
     let mut markers = Vec::new();
     for (role, entry) in &databases {
         let marker = path_of_restore(settings, *role);

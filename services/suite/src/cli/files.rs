@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::declared_car::Car;
-use tongguan_certificate::{Certificate, PrintDetails, qr};
+use tongguan_certificate::{Certificate, qr};
 
 use crate::journey::Outcome;
 use crate::settings::SCRATCH_MARKER;
@@ -93,15 +93,6 @@ pub(super) fn save_certificate(
     let certificate = Certificate::from_cose(&issued.cose).map_err(io::Error::other)?;
     let png = qr::to_png(&issued.qr_text).map_err(io::Error::other)?;
 
-    // Older servers send no PDF.
-    let pdf = if issued.pdf.is_empty() {
-        certificate
-            .to_pdf(&PrintDetails::default())
-            .map_err(io::Error::other)?
-            .into()
-    } else {
-        issued.pdf.clone()
-    };
     let json = certificate.record().to_json().map_err(io::Error::other)?;
 
     let mut files = Vec::new();
@@ -109,7 +100,7 @@ pub(super) fn save_certificate(
         ("cose", issued.cose.as_ref()),
         ("png", &png),
         ("html", issued.html.as_bytes()),
-        ("pdf", pdf.as_ref()),
+        ("pdf", issued.pdf.as_ref()),
         ("json", json.as_bytes()),
         ("vc.jwt", issued.credential.as_bytes()),
     ] {
@@ -122,7 +113,6 @@ pub(super) fn save_certificate(
         files.push(path.display().to_string());
     }
 
-    // Older servers send no statement of sources.
     if !issued.sources_statement.is_empty() {
         fs::write(
             folder.join(format!("{name}.sources")),

@@ -31,6 +31,9 @@ pub(super) struct ListArgs {
     /// With `all`, every sheet of a workbook that lists cars is checked; cars are stored from one sheet at a time.
     #[arg(long, value_name = "WHICH", value_parser = ["all"])]
     sheets: Option<String>,
+    /// Encoding of a text file, such as GBK or windows-1251, if it is guessed wrongly.
+    #[arg(long, value_name = "NAME")]
+    encoding: Option<String>,
 }
 
 impl ListArgs {
@@ -53,6 +56,7 @@ impl ListArgs {
             ("unit", self.unit.as_slice()),
             ("default", self.default.as_slice()),
             ("sheets", self.sheets.as_slice()),
+            ("encoding", self.encoding.as_slice()),
         ];
 
         groups

@@ -2,7 +2,7 @@
 
 use clap::Args;
 use tongguan_runtime::cli::LanguageArgs;
-use tongguan_runtime::cli::migrate::MigrateOptions;
+use tongguan_runtime::cli::migrate::migrate_service;
 use tongguan_runtime::lost_data::{Advice, ensure_databases_are_whole};
 use tongguan_vocabulary::Clock;
 
@@ -15,8 +15,6 @@ pub(super) struct MigrateArgs {
     /// Services whose databases are updated; by default all.
     #[arg(value_name = "SERVICE")]
     roles: Vec<Role>,
-    #[command(flatten)]
-    options: MigrateOptions,
     /// Migrate although the automatic backup cannot be made. Make a backup of your own first.
     #[arg(long)]
     without_backup: bool,
@@ -46,9 +44,7 @@ impl MigrateArgs {
         }
 
         for role in roles {
-            self.options
-                .migrate(&settings, settings.service(role))
-                .await?;
+            migrate_service(&settings, settings.service(role)).await?;
         }
         Ok(())
     }

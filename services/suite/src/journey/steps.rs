@@ -15,7 +15,7 @@ use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_certificate::verify::VerifyOptions;
 use tongguan_certificate::{Algorithm, PublicKey, StatusList, Timestamp, TrustBundle, verify};
 use tongguan_rpc::Channel;
-use tonic::{Code, Status};
+use tonic::Code;
 
 use super::{
     IssuedCertificate, Journey, JourneyError, Refusal, UNCERTIFIED, UNDECIDED, step_failure_error,
@@ -275,13 +275,26 @@ impl Journey<'_> {
         let response = self.actors.trade_client().batch_submit_cars(request).await;
         let submitted = self.response_or_record_refusal(STEP, response)?;
 
-        let results = submitted.unwrap_or_default().results;
+        self.record_refused_cars(STEP, submitted.unwrap_or_default().results)
+    }
+
+    /// Notes each car that a call about many has refused. Fails if one of them met an outage.
+    fn record_refused_cars(
+        &mut self,
+        step: &'static str,
+        results: Vec<clearance::CarResult>,
+    ) -> Result<(), JourneyError> {
         for problem in results.into_iter().filter_map(|result| result.problem) {
             let code = Code::from(problem.code);
             if !is_refusal(code) {
-                return Err(step_failure_error(STEP, Status::new(code, problem.message)));
+                let message = problem.message;
+                return Err(JourneyError::CarFailed {
+                    step,
+                    code,
+                    message,
+                });
             }
-            self.refusals.push(Refusal::from_problem(STEP, problem));
+            self.refusals.push(Refusal::from_problem(step, problem));
         }
         Ok(())
     }
@@ -319,29 +332,33 @@ impl Journey<'_> {
         }
     }
 
-    /// Creates a licence batch for the cases, and submits it. `None` if a step is refused.
+    /// Forms a licence batch of cases that can share one, and submits it. `None` if a step is refused.
     pub(super) async fn apply_for_licence(
         &mut self,
         case_ids: &[&String],
     ) -> Result<Option<clearance::LicenceBatch>, JourneyError> {
+        const STEP: &str = "FormLicenceBatches";
         let Some(first_case_id) = case_ids.first() else {
             return Ok(None);
         };
         let serial = first_case_id.rsplit('-').next().unwrap_or_default();
         let mut client = self.clearance_client();
-        let trip = self.dossier.trip.clone().unwrap_or_default();
 
-        let request = clearance::CreateLicenceBatchRequest {
+        let request = clearance::FormLicenceBatchesRequest {
             request_id: format!("{serial}-batch"),
-            commodity_code: trip.commodity_code,
-            destination: self.dossier.destination.clone(),
-            declared_quantity: case_ids.len() as u32,
             case_ids: case_ids.iter().copied().cloned().collect(),
         };
-        let response = client
-            .create_licence_batch(with_bearer(&self.actors.exporter_token, request))
+        let request = long_request(&self.actors.exporter_token, request);
+        let response = self
+            .actors
+            .trade_client()
+            .form_licence_batches(request)
             .await;
-        let Some(batch) = self.response_or_record_refusal("CreateLicenceBatch", response)? else {
+        let Some(formed) = self.response_or_record_refusal(STEP, response)? else {
+            return Ok(None);
+        };
+        self.record_refused_cars(STEP, formed.results)?;
+        let Some(batch) = formed.batches.into_iter().next() else {
             return Ok(None);
         };
 

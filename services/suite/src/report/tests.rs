@@ -315,7 +315,7 @@ fn refused_licence_batch_and_refused_file_are_named_in_the_short_answer() {
     let mut outcome = sample_outcome(case);
     outcome.refusals = vec![
         refusal("UploadDocumentFile", "contract.pdf: not a PDF"),
-        refusal("CreateLicenceBatch", "commodity_code"),
+        refusal("FormLicenceBatches", "commodity_code"),
     ];
 
     let car = AnsweredCase::new(1, &dossier, &outcome, catalogue());

@@ -256,15 +256,10 @@ impl Client<'_> {
     }
 
     async fn apply_for_licence(&mut self) {
-        let request = json!({
-            "commodityCode": self.round.commodity_code,
-            "destination": self.case["destination"],
-            "declaredQuantity": 1,
-            "caseIds": [self.case["caseId"]],
-        });
-        self.post("/v1/licenceBatches", request).await;
+        let cases = json!({ "caseIds": [self.case["caseId"]] });
+        self.post("/v1/licenceBatches:form", cases).await;
 
-        if let Some(id) = self.exchange.response["batchId"].as_str() {
+        if let Some(id) = self.exchange.response["batches"][0]["batchId"].as_str() {
             let path = format!("/v1/licenceBatches/{id}:submit");
             self.post(&path, json!({})).await;
         }

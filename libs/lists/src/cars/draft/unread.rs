@@ -28,6 +28,13 @@ pub(crate) const MAX_FACT_CHARS: usize = 200;
 /// Maximum number of characters of a heading in that fact.
 const MAX_HEADING_CHARS: usize = 40;
 
+/// A cell that was not read, and the field that it may state.
+pub(super) struct UnreadCell {
+    pub(super) field: Box<str>,
+    pub(super) cell: Place,
+    pub(super) has_several_values: bool,
+}
+
 /// The facts that answers assume or price, each with the fields that state it.
 const DECIDING_FACTS: [(Fact, &[&str]); 7] = [
     (Fact::Steering, &["steering"]),
@@ -103,9 +110,15 @@ impl RowDraft<'_> {
 
     /// Remembers a cell that may state a field, if answers depend on that field.
     pub(crate) fn remember_unread_cell(&mut self, field: &str, cell: Place) {
-        let mut deciding_fields = DECIDING_FACTS.iter().flat_map(|(_, fields)| *fields);
-        if let Some(field) = deciding_fields.find(|deciding| **deciding == field) {
-            self.unread.push((field, cell));
+        if DECIDING_FACTS
+            .iter()
+            .any(|(_, fields)| fields.contains(&field))
+        {
+            self.unread.push(UnreadCell {
+                field: field.into(),
+                cell,
+                has_several_values: false,
+            });
         }
     }
 
@@ -113,14 +126,14 @@ impl RowDraft<'_> {
     pub(crate) fn has_unread_drive(&self) -> bool {
         self.unread
             .iter()
-            .any(|(field, _)| ["powertrain", "fuel", Fact::Fuel.name()].contains(field))
+            .any(|unread| ["powertrain", "fuel", Fact::Fuel.name()].contains(&&*unread.field))
     }
 
     /// True if a cell that was not read names another powertrain than this one.
     pub(crate) fn has_unread_powertrain_other_than(&self, code: &str) -> bool {
         self.unread
             .iter()
-            .filter_map(|(_, place)| classify_drive(&place.text))
+            .filter_map(|unread| classify_drive(&unread.cell.text))
             .any(|cell| &*cell.field == "powertrain" && cell != Cell::code("powertrain", code))
     }
 
@@ -204,7 +217,10 @@ impl RowDraft<'_> {
         let unread = std::mem::take(&mut self.unread);
         let mut open_facts = Vec::new();
         for (fact, fields) in DECIDING_FACTS {
-            let Some((_, cell)) = unread.iter().find(|(field, _)| fields.contains(field)) else {
+            let Some(UnreadCell { cell, .. }) = unread
+                .iter()
+                .find(|unread| fields.contains(&&*unread.field))
+            else {
                 continue;
             };
 
@@ -225,8 +241,10 @@ impl RowDraft<'_> {
             }
         }
 
-        let with_several_values = std::mem::take(&mut self.with_several_values);
-        for (field, cell) in &with_several_values {
+        // Such a cell leaves even a fact open that answers do not assume.
+        for UnreadCell { field, cell, .. } in
+            unread.iter().filter(|unread| unread.has_several_values)
+        {
             if let Some(fact) = fact_of_field(field)
                 && !self.has_value_for(field)
                 && open_facts.len() < DECIDING_FACTS.len()

@@ -312,7 +312,7 @@ fn is_list_without_headings(lookup: ColumnLookup, numbered: &Record, records: &[
 }
 
 /// The beginnings of the first headings, for a message.
-fn abbreviate_headings(columns: &Columns) -> Vec<String> {
+pub(super) fn abbreviate_headings(columns: &Columns) -> Vec<String> {
     const MAX_HEADINGS: usize = 20;
     const MAX_CHARS: usize = 40;
 

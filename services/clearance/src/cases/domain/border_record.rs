@@ -115,7 +115,7 @@ impl BorderRecord {
         self.refused_for.iter().any(|field| field != "colour")
     }
 
-    /// The difference that is open; `None` if there is none. It is stored in two fields, because older replicas read both.
+    /// The difference that is open; `None` if there is none.
     pub fn open_difference(&self, car: &CarComparison) -> Option<OpenDifference> {
         let mut fields = self.refused_for.clone();
         let stops_car = !car.is_accepted() || self.has_verification_stopped_car();

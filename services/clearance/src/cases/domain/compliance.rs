@@ -18,27 +18,31 @@ pub struct ComplianceStatus {
 }
 
 impl ComplianceStatus {
-    /// The names of the values that a record can lack.
-    pub const OPTIONAL_VALUES: [&str; 3] =
-        ["filing_valid_until", "unrectified_violations", "appraisers"];
-
-    /// Takes each value that this status lacks from the earlier one, unless it is among `cleared`.
-    pub fn keep_earlier_values(&mut self, earlier: &Self, cleared: &[String]) {
-        let [keeps_filing, keeps_violations, keeps_appraisers] = Self::OPTIONAL_VALUES
-            .map(|name| !cleared.iter().any(|path| path == name || path == "*"));
-
-        if keeps_filing {
+    /// Takes each value that this status lacks from the earlier one, unless it is `cleared`.
+    pub fn keep_earlier_values(&mut self, earlier: &Self, cleared: ClearedValues) {
+        if !cleared.filing_valid_until {
             self.filing_valid_until = self.filing_valid_until.or(earlier.filing_valid_until);
         }
-        if keeps_violations {
+        if !cleared.unrectified_violations {
             self.unrectified_violations = self
                 .unrectified_violations
                 .or(earlier.unrectified_violations);
         }
-        if keeps_appraisers {
+        if !cleared.appraisers {
             self.appraisers = self.appraisers.or(earlier.appraisers);
         }
     }
+}
+
+/// The values that are taken off the record if a new status lacks them.
+#[derive(Debug, Clone, Copy)]
+pub struct ClearedValues {
+    /// The end of the filing.
+    pub filing_valid_until: bool,
+    /// Whether violations are unrectified.
+    pub unrectified_violations: bool,
+    /// The number of appraisers.
+    pub appraisers: bool,
 }
 
 /// A recorded compliance status with its exporter, officer, time and reason.

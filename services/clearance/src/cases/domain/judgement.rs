@@ -26,8 +26,7 @@ use super::evidence::{FactMap, GatheredEvidence, RuleReason, RulesEvaluation};
 use super::ground::Ground;
 use super::reconcile::Reconciliation;
 use super::{checks, sandbox};
-use approval::CaseStamp;
-pub use approval::{Approval, StaleJudgement};
+pub use approval::{Approval, CaseStamp, StaleJudgement};
 pub use objection::{Objection, Weight};
 
 /// Everything by which a car is judged.
@@ -400,7 +399,7 @@ impl Judgement {
             .iter()
             .filter(|objection| objection.weight() != Weight::Ban);
 
-        // During an upgrade, processes of the earlier release read only `accepted_change`.
+        // The statement of sources reads from `accepted_change` that there was a reinstatement.
         let first_question = questions.clone().next().map(Objection::describe);
         case.accepted_change = first_question.or_else(|| case.suspended_because.clone());
         case.settled_questions = questions.map(Objection::key).collect();

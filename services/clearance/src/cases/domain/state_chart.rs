@@ -144,7 +144,7 @@ const fn actor_and_rpc_of(event: Event) -> (Actor, &'static str) {
     match event {
         Event::Submit => (Actor::Exporter, "BatchSubmitCars"),
         Event::Withdraw => (Actor::Exporter, "WithdrawCase"),
-        Event::Deregister => (Actor::Exporter, "RecordDeregistration"),
+        Event::Deregister => (Actor::Exporter, "BatchReportDeregistrations"),
         Event::OfficerReady | Event::OfficerRefused | Event::Reinstate => {
             (Actor::Officer, "DecideCase")
         }

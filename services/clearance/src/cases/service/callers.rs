@@ -8,6 +8,7 @@ use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
 use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, Ids, Tenant};
+use uuid::Uuid;
 
 use super::no_authority::TenantsWithoutAuthority;
 pub(crate) use crate::cases::domain::RecordId;
@@ -106,6 +107,22 @@ impl Callers {
         let key = caller.scoped_request_id(request_id);
         let now = self.clock.now();
         IdempotentRequest::new(&caller.tenant, method, &key, &canonical, now)
-            .with_format(self.case_store.format)
+    }
+
+    /// The key for what a call about many records does to one of them. Like the call, it has no
+    /// effect without a request id.
+    pub(crate) fn idempotent_part(
+        &self,
+        caller: &Caller,
+        step: &'static str,
+        request_id: &str,
+        record: Uuid,
+    ) -> IdempotentRequest {
+        let key = if request_id.is_empty() {
+            String::new()
+        } else {
+            format!("{request_id}/{record}")
+        };
+        self.idempotent_request(caller, step, &key, &())
     }
 }

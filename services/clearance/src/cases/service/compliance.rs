@@ -46,7 +46,7 @@ impl Cases {
 
         let recorded = self
             .store
-            .record_compliance_status(&idempotency, id, tenant.as_ref(), &recorded, &cleared)
+            .record_compliance_status(&idempotency, id, tenant.as_ref(), &recorded, cleared)
             .await?;
         self.wake_worker.notify_one();
         Ok(recorded)

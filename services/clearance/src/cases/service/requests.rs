@@ -4,7 +4,7 @@ use uuid::Uuid;
 
 use super::NewCaseData;
 use crate::cases::domain::Document;
-use crate::cases::domain::compliance::ComplianceStatus;
+use crate::cases::domain::compliance::{ClearedValues, ComplianceStatus};
 
 /// Opens a case, or only checks that it can be opened.
 pub(crate) struct OpenCaseRequest {
@@ -31,8 +31,7 @@ pub(crate) struct RecordComplianceRequest {
     pub(crate) request_id: String,
     pub(crate) exporter: String,
     pub(crate) status: ComplianceStatus,
-    /// The values that do not stay as recorded if `status` lacks them.
-    pub(crate) cleared: Vec<String>,
+    pub(crate) cleared: ClearedValues,
     pub(crate) reason: String,
 }
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use tongguan_storage::{
-    Column, PushRows as _, Result, StorageFormat, Tx, build_query, chunks, chunks_for_bulk_insert,
+    Column, PushRows as _, Result, Tx, build_query, chunks, chunks_for_bulk_insert,
     fault_injection, outbox,
 };
 use tongguan_vocabulary::Tenant;
@@ -97,13 +97,9 @@ impl CaseVersion<'_> {
         }
     }
 
-    /// The event for the case's own tenant. In the compact format it holds only the version and the certificate with its state; the rest is read
+    /// The event for the case's own tenant. It holds only the version and the certificate with its state; the rest is read
     /// from the audit line.
-    fn event_for_owner(&self, format: StorageFormat, context: &ChangeContext) -> outbox::Event {
-        if format != StorageFormat::Compact {
-            return self.full_event(0, self.tenant, self.case.id.to_string(), context);
-        }
-
+    fn event_for_owner(&self, context: &ChangeContext) -> outbox::Event {
         let mut event = self.minimal_event(0, self.tenant, context);
         let certificate = self.certificate();
         if certificate.is_some() {
@@ -170,7 +166,6 @@ impl CaseVersion<'_> {
 /// Writes an audit line and the events for each change of the cases, many per statement.
 pub(super) async fn record_changes(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     writes: &[CaseWrite<'_>],
 ) -> Result<()> {
@@ -196,7 +191,7 @@ pub(super) async fn record_changes(
     let subscribers = Subscribers::load(tx, writes).await?;
     let mut events = Vec::with_capacity(changes.len());
     for change in &changes {
-        events.push(change.event_for_owner(format, context));
+        events.push(change.event_for_owner(context));
         if let Some(office) = &context.office {
             events.push(change.officer_access_event(office, context));
         }

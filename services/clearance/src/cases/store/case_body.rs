@@ -4,8 +4,8 @@ use std::num::NonZeroUsize;
 
 use serde::Serialize;
 use time::Date;
-use tongguan_storage::packed::to_json;
-use tongguan_storage::{Dictionary, Result, StorageFormat};
+use tongguan_storage::packed::{pack, to_json};
+use tongguan_storage::{Dictionary, Result};
 use uuid::Uuid;
 
 use super::case::TrackedCase;
@@ -13,9 +13,9 @@ use crate::cases::domain::Case;
 
 /// The column values of a case.
 pub(super) struct EncodedCase {
-    /// The whole body, or the fields that queries read if the body is packed.
+    /// The fields that queries read.
     pub(super) text: String,
-    pub(super) packed: Option<Vec<u8>>,
+    pub(super) packed: Vec<u8>,
     /// The packed journal; `None` if the column stays as it is.
     pub(super) journal: Option<Vec<u8>>,
 }
@@ -73,36 +73,26 @@ impl<'a> SqlVisibleFields<'a> {
 
 /// Encodes a case without its documents and its decision, which have rows of their own. The case is the same afterwards.
 ///
-/// The compact format stores the journal in its own column, because most changes neither read nor change it.
-pub(super) fn encode_case(format: StorageFormat, tracked: &mut TrackedCase) -> Result<EncodedCase> {
-    let has_journal_column = format == StorageFormat::Compact;
-    let journal = if has_journal_column && tracked.journal_changed() {
-        format.packed(Dictionary::Case, to_json(&tracked.case.steps)?.as_bytes())?
-    } else {
-        None
-    };
+/// The journal has its own column, because most changes neither read nor change it.
+pub(super) fn encode_case(tracked: &mut TrackedCase) -> Result<EncodedCase> {
+    let journal = tracked
+        .journal_changed()
+        .then(|| pack(Dictionary::Case, to_json(&tracked.case.steps)?.as_bytes()))
+        .transpose()?;
 
     // Take the parts out while the case is serialised, which saves a copy of it.
     let case = &mut tracked.case;
     let documents = std::mem::take(&mut case.documents);
     let decision = case.decision.take();
-    let steps = has_journal_column.then(|| std::mem::take(&mut case.steps));
+    let steps = std::mem::take(&mut case.steps);
     let body = to_json(case);
     case.documents = documents;
     case.decision = decision;
-    if let Some(steps) = steps {
-        case.steps = steps;
-    }
+    case.steps = steps;
 
-    let body = body?;
-    let packed = format.packed(Dictionary::Case, body.as_bytes())?;
-    let text = match packed {
-        Some(_) => to_json(&SqlVisibleFields::from_case(case))?,
-        None => body,
-    };
     Ok(EncodedCase {
-        text,
-        packed,
+        text: to_json(&SqlVisibleFields::from_case(case))?,
+        packed: pack(Dictionary::Case, body?.as_bytes())?,
         journal,
     })
 }

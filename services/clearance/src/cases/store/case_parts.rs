@@ -1,14 +1,15 @@
 //! The rows that belong to a case: its documents, its decision, and the outputs of its steps.
 //!
-//! A decision repeats much of the outputs that it follows from. So the compact format stores a decision and the outputs of the same
-//! commit as one record, in one row of `case_steps`. The row has the number of the first step, and lists the kinds of all steps.
+//! A decision repeats much of the outputs that it follows from. So a decision and the outputs of the same
+//! commit are one record, in one row of `case_steps`. The row has the number of the first step, and lists the kinds of all steps.
 //! The decision is the first part of the record, and each output follows unchanged. `case_decisions` then only names that row.
 
 use std::borrow::Cow;
 
+use tongguan_storage::packed::pack;
 use tongguan_storage::{
-    self as storage, Column, Dictionary, Parts, PushRows as _, Result, StorageFormat, Tx,
-    build_query, chunks_for_bulk_insert, on,
+    self as storage, Column, Dictionary, PACKED_PLACEHOLDER, Parts, PushRows as _, RecordColumns,
+    Result, Tx, build_query, chunks_for_bulk_insert, on,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -30,14 +31,13 @@ struct StepRow<'a> {
     /// The note of the row's first step.
     note: &'a JournalEntry,
     kinds: Cow<'a, str>,
-    text: Cow<'a, str>,
-    packed: Option<Vec<u8>>,
+    packed: Vec<u8>,
 }
 
 /// A row of `case_decisions`.
 struct DecisionRow<'a> {
     case: (&'a Tenant, Uuid),
-    text: Cow<'a, str>,
+    text: &'static str,
     packed: Option<Vec<u8>>,
     step: Option<i64>,
 }
@@ -105,7 +105,6 @@ impl CaseStore {
 /// Writes the documents and decisions that changed, and the outputs of new steps.
 pub(super) async fn write_documents_steps_and_decisions(
     tx: &mut Tx,
-    format: StorageFormat,
     writes: &mut [CaseWrite<'_>],
 ) -> Result<()> {
     let mut texts = Vec::with_capacity(writes.len());
@@ -113,7 +112,7 @@ pub(super) async fn write_documents_steps_and_decisions(
         let changed = write.tracked.decision_changed();
         texts.push(
             changed
-                .then(|| serialise_decision(format, &mut write.tracked.case))
+                .then(|| serialise_decision(&mut write.tracked.case))
                 .transpose()?,
         );
     }
@@ -121,20 +120,17 @@ pub(super) async fn write_documents_steps_and_decisions(
     let mut steps = Vec::new();
     let mut decisions = Vec::new();
     for (write, decision) in writes.iter().zip(texts) {
-        decisions.extend(encode_steps_and_decision(
-            format, write, decision, &mut steps,
-        )?);
+        decisions.extend(encode_steps_and_decision(write, decision, &mut steps)?);
     }
 
-    write_documents(tx, format, writes).await?;
-    write_steps(tx, format, &steps).await?;
+    write_documents(tx, writes).await?;
+    write_steps(tx, &steps).await?;
     write_decisions(tx, &decisions).await
 }
 
 /// Encodes a case's new step outputs as rows and appends them to `steps`. If `decision` holds a new decision as JSON, also
 /// returns its row.
 fn encode_steps_and_decision<'a>(
-    format: StorageFormat,
     write: &'a CaseWrite<'_>,
     decision: Option<String>,
     steps: &mut Vec<StepRow<'a>>,
@@ -147,61 +143,48 @@ fn encode_steps_and_decision<'a>(
     });
     let (notes, outputs): (Vec<&JournalEntry>, Vec<&str>) = entries_with_outputs.unzip();
 
-    let mut add_step_row = |note, kinds, record| -> Result<()> {
-        let (text, packed) = format.store(Dictionary::Decision, record)?;
+    let mut add_step_row = |note, kinds, record: &str| -> Result<()> {
         steps.push(StepRow {
             case: key,
             note,
             kinds,
-            text,
-            packed,
+            packed: pack(Dictionary::Decision, record.as_bytes())?,
         });
         Ok(())
     };
 
-    // The compact format stores a decision together with its steps in one row.
-    if format == StorageFormat::Compact
-        && notes.len() > 1
+    if notes.len() > 1
         && let Some(decision) = &decision
     {
         let first_step = notes[0];
         let kinds: Vec<&str> = notes.iter().map(|note| note.kind.as_str()).collect();
         let parts = [&[decision.as_str()], &outputs[..]].concat();
-        add_step_row(
-            first_step,
-            kinds.join(SEPARATOR).into(),
-            parts.join("\n").into(),
-        )?;
+        add_step_row(first_step, kinds.join(SEPARATOR).into(), &parts.join("\n"))?;
         return Ok(Some(DecisionRow {
             case: key,
-            text: WITH_STEPS.into(),
+            text: WITH_STEPS,
             packed: None,
             step: Some(first_step.number.into()),
         }));
     }
 
     for (note, output) in notes.into_iter().zip(outputs) {
-        add_step_row(note, note.kind.as_str().into(), output.into())?;
+        add_step_row(note, note.kind.as_str().into(), output)?;
     }
 
     let Some(decision) = decision else {
         return Ok(None);
     };
-    let (text, packed) = format.store(Dictionary::Decision, decision.into())?;
     Ok(Some(DecisionRow {
         case: key,
-        text,
-        packed,
+        text: PACKED_PLACEHOLDER,
+        packed: Some(pack(Dictionary::Decision, decision.as_bytes())?),
         step: None,
     }))
 }
 
 /// Stores the list of documents of each case whose documents changed.
-async fn write_documents(
-    tx: &mut Tx,
-    format: StorageFormat,
-    writes: &[CaseWrite<'_>],
-) -> Result<()> {
+async fn write_documents(tx: &mut Tx, writes: &[CaseWrite<'_>]) -> Result<()> {
     const INSERT: &str = "insert into case_papers (tenant_id, case_id, body, packed) ";
     const ON_CONFLICT: &str = " on conflict (tenant_id, case_id) do update set body = excluded.body, packed = excluded.packed";
 
@@ -211,7 +194,7 @@ async fn write_documents(
     for chunk in chunks_for_bulk_insert(tx, &changed.collect::<Vec<_>>()) {
         let mut columns = key_columns(chunk.iter().map(|write| write.key()));
         let documents = chunk.iter().map(|write| &write.tracked.case.documents);
-        columns.extend(format.encode_columns(Dictionary::Papers, documents)?);
+        columns.extend(RecordColumns::encode_many(Dictionary::Papers, documents)?);
         build_query!(&mut *tx, INSERT, |query| {
             query.push_rows(columns).push(ON_CONFLICT);
         })?;
@@ -220,20 +203,12 @@ async fn write_documents(
 }
 
 /// Inserts the outputs of new gathering steps, many per statement.
-async fn write_steps(tx: &mut Tx, format: StorageFormat, rows: &[StepRow<'_>]) -> Result<()> {
+async fn write_steps(tx: &mut Tx, rows: &[StepRow<'_>]) -> Result<()> {
     const INSERT: &str = "
         insert into case_steps (tenant_id, case_id, number, round, kind, outcome, input_sha256, output, packed,
                output_sha256, recorded_at) ";
 
-    // The journal in the case contains the digests. Earlier versions wrote them here too, but nothing read them.
-    let stored_digest = |sha256| {
-        if format == StorageFormat::Json {
-            sha256
-        } else {
-            ""
-        }
-    };
-
+    // The two digests stay empty, because the journal in the case contains them.
     for chunk in chunks_for_bulk_insert(tx, rows) {
         let notes = || chunk.iter().map(|row| row.note);
         let mut columns = key_columns(chunk.iter().map(|row| row.case));
@@ -242,10 +217,10 @@ async fn write_steps(tx: &mut Tx, format: StorageFormat, rows: &[StepRow<'_>]) -
             Column::int(notes().map(|note| note.round.into())),
             Column::text(chunk.iter().map(|row| row.kinds.as_ref())),
             Column::text(notes().map(|note| note.outcome.as_str())),
-            Column::text(notes().map(|note| stored_digest(note.input_sha256.as_str()))),
-            Column::text(chunk.iter().map(|row| row.text.as_ref())),
-            Column::MaybeBytes(chunk.iter().map(|row| row.packed.clone()).collect()),
-            Column::text(notes().map(|note| stored_digest(note.output_sha256.as_str()))),
+            Column::text(notes().map(|_| "")),
+            Column::text(notes().map(|_| PACKED_PLACEHOLDER)),
+            Column::Bytes(chunk.iter().map(|row| row.packed.as_slice()).collect()),
+            Column::text(notes().map(|_| "")),
             Column::at(notes().map(|note| note.at)),
         ]);
         build_query!(&mut *tx, INSERT, |query| {
@@ -261,7 +236,7 @@ async fn write_decisions(tx: &mut Tx, rows: &[DecisionRow<'_>]) -> Result<()> {
     for chunk in chunks_for_bulk_insert(tx, rows) {
         let mut columns = key_columns(chunk.iter().map(|row| row.case));
         columns.extend([
-            Column::Json(chunk.iter().map(|row| row.text.as_ref().into()).collect()),
+            Column::Json(chunk.iter().map(|row| row.text.into()).collect()),
             Column::MaybeBytes(chunk.iter().map(|row| row.packed.clone()).collect()),
             Column::Int(chunk.iter().map(|row| row.step).collect()),
         ]);

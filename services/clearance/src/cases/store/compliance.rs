@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use super::{CaseStore, follow};
 use crate::cases::domain::Case;
-use crate::cases::domain::compliance::{ComplianceStatus, RecordedComplianceStatus};
+use crate::cases::domain::compliance::{ClearedValues, ComplianceStatus, RecordedComplianceStatus};
 use crate::cases::domain::peer_events::AffectedCases;
 
 /// The realm of compliance statuses that authorities recorded.
@@ -26,7 +26,7 @@ impl CaseStore {
         id: Uuid,
         tenant: Option<&Tenant>,
         stated: &RecordedComplianceStatus,
-        cleared: &[String],
+        cleared: ClearedValues,
     ) -> Result<RecordedComplianceStatus> {
         const LATEST: &str = "
             select body

@@ -1,20 +1,16 @@
-//! A decision as it is stored: the compact format leaves out the digests of documents, and reading puts them back.
+//! A decision as it is stored: writing leaves out the digests of documents, and reading puts them back.
 
+use tongguan_storage::Result;
 use tongguan_storage::packed::to_json;
-use tongguan_storage::{Result, StorageFormat};
 use uuid::Uuid;
 
 use crate::cases::domain::decision::EvidenceReference;
 use crate::cases::domain::{Case, Decision, Document};
 
-/// The decision as JSON. The compact format leaves out the digests of documents, because the case keeps every document. The case is
+/// The decision as JSON, without the digests of documents, because the case keeps every document. The case is
 /// the same afterwards.
-pub(super) fn serialise_decision(format: StorageFormat, case: &mut Case) -> Result<String> {
-    let Some(decision) = case
-        .decision
-        .as_mut()
-        .filter(|_| format == StorageFormat::Compact)
-    else {
+pub(super) fn serialise_decision(case: &mut Case) -> Result<String> {
+    let Some(decision) = case.decision.as_mut() else {
         return to_json(&case.decision);
     };
 

@@ -23,7 +23,8 @@ const PACK_FEED_PREFIX: &str = "pack/";
 
 /// The feed under which the watcher of the rule packs confirms. Its position is the number of confirmed publications.
 pub(crate) const RULES_FEED: &str = "rules";
-/// Begins the owner of each lease whose follower confirms. Those of version 0.6.0 do not.
+/// Begins the owner of each follower's lease. Without it, a replica of 0.7.0 would not notice that
+/// the follower stands still.
 pub(crate) const CONFIRMING_OWNER: &str = "confirming/";
 
 /// How often a follower has confirmed that it missed nothing.

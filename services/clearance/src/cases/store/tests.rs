@@ -150,11 +150,8 @@ async fn each_change_is_one_audit_line_and_one_event(db: Database) {
     let events = outbox::read_after(&db, &tenant(), STREAM, 0, 10)
         .await
         .unwrap();
-    let events = events.iter().map(|event| (event.seq, event.kind.as_str()));
-    assert_eq!(
-        events.collect::<Vec<_>>(),
-        [(1, "OPENED"), (2, "SUBMITTED")]
-    );
+    let numbers = events.iter().map(|event| event.seq);
+    assert_eq!(numbers.collect::<Vec<_>>(), [1, 2]);
     let lines = store
         .read_events(&tenant(), StreamPosition::default(), 10)
         .await
@@ -290,7 +287,7 @@ async fn legacy_inline_documents_move_to_their_own_row_on_write(db: Database) {
         documents: vec![sample_contract(5), sample_contract(6)],
         ..open_case(&store).await
     };
-    const WRITE: &str = "update cases set body = $1 where id = $2";
+    const WRITE: &str = "update cases set body = $1, packed = null where id = $2";
     execute!(&db, |pool| sqlx::query(WRITE)
         .bind(Json(&old))
         .bind(old.id)
@@ -302,10 +299,11 @@ async fn legacy_inline_documents_move_to_their_own_row_on_write(db: Database) {
     assert_eq!(filed.documents, old.documents);
     assert_eq!(read_case(&store, old.id).await, filed);
 
-    let bodies: Vec<Json<Case>> = on!(&db, |pool| sqlx::query_scalar("select body from cases")
-        .fetch_all(pool)
-        .await)
-    .unwrap();
+    let bodies: Vec<tongguan_storage::Packed<Case>> =
+        on!(&db, |pool| sqlx::query_scalar("select packed from cases")
+            .fetch_all(pool)
+            .await)
+        .unwrap();
     assert!(bodies[0].0.documents.is_empty());
     // The documents now have their own row, from which they are read after the next change.
     let drop_one = |case: &mut Case| {

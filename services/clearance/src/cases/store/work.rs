@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tongguan_storage::{Database, Result, StorageFormat};
+use tongguan_storage::{Database, Result};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -41,7 +41,6 @@ pub(crate) struct CaseUpdate {
 #[derive(Clone)]
 pub(crate) struct WorkQueue {
     pub(super) db: Database,
-    format: StorageFormat,
     case_store: CaseStore,
 }
 
@@ -49,7 +48,6 @@ impl WorkQueue {
     pub(crate) fn new(case_store: &CaseStore) -> Self {
         Self {
             db: case_store.db.clone(),
-            format: case_store.format,
             case_store: case_store.clone(),
         }
     }
@@ -106,7 +104,7 @@ impl WorkQueue {
             }
 
             let event = change(&mut tracked.case)?;
-            write_case(tx, self.format, context, &mut tracked, event, Some(claim)).await
+            write_case(tx, context, &mut tracked, event, Some(claim)).await
         })
     }
 
@@ -136,7 +134,7 @@ impl WorkQueue {
                 })
                 .collect();
 
-            write_cases(tx, self.format, context, &mut writes).await?;
+            write_cases(tx, context, &mut writes).await?;
             Ok(unchanged)
         })
     }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use tongguan_storage::{
-    self as storage, Column, Instant, On, PushRows as _, Result, StorageFormat, Tx, build_query,
+    self as storage, Column, Instant, On, PushRows as _, Result, Tx, build_query,
     chunks_for_bulk_insert,
 };
 use tongguan_vocabulary::FieldFault;
@@ -32,7 +32,6 @@ use crate::error::Error;
 /// Writes a changed case: its rows, an audit line and an event. A worker keeps its claim.
 pub(crate) async fn write_case(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     tracked: &mut TrackedCase,
     event: AuditEvent,
@@ -43,14 +42,13 @@ pub(crate) async fn write_case(
         claim: claim.map(|claim| (claim, ClaimAction::Keep)),
         ..CaseWrite::new(&context.tenant, tracked, &lines)
     };
-    write_cases(tx, format, context, &mut [case_write]).await
+    write_cases(tx, context, &mut [case_write]).await
 }
 
 /// Writes cases as they are after their last change. Fails as a whole if one changed since it was read, or its claim is stale.
 /// Callers with many cases therefore filter them with [`lock_cases_if_unchanged`] first.
 pub(crate) async fn write_cases(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     writes: &mut [CaseWrite<'_>],
 ) -> Result<(), Error> {
@@ -59,16 +57,16 @@ pub(crate) async fn write_cases(
     };
 
     advance_versions(context, writes);
-    if update_case_rows(tx, format, writes).await? != writes.len() as u64
+    if update_case_rows(tx, writes).await? != writes.len() as u64
         || !update_work_queue(tx, writes).await?
     {
         return Err(Error::WriteConflict { id });
     }
 
-    write_documents_steps_and_decisions(tx, format, writes).await?;
+    write_documents_steps_and_decisions(tx, writes).await?;
     note_changed_mandates(tx, writes).await?;
     trace_changes(tx, writes).await?;
-    record_changes(tx, format, context, writes).await?;
+    record_changes(tx, context, writes).await?;
     sync_nearly_new_cars(tx, writes).await?;
 
     let refused: Vec<_> = writes
@@ -90,7 +88,6 @@ pub(crate) async fn write_cases(
 /// (I1). `sales` must have every case.
 pub(crate) async fn insert_cases(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     writes: &mut Vec<CaseWrite<'_>>,
     sales: &SaleIds,
@@ -98,7 +95,7 @@ pub(crate) async fn insert_cases(
     const WORK: &str = "insert into case_work (tenant_id, case_id, due_at, epoch, asked, looked) ";
 
     advance_versions(context, writes);
-    let stored = insert_case_rows(tx, format, writes, sales).await?;
+    let stored = insert_case_rows(tx, writes, sales).await?;
     writes.retain(|write| stored.contains(&write.tracked.case.id));
 
     for chunk in chunks_for_bulk_insert(tx, writes) {
@@ -110,7 +107,7 @@ pub(crate) async fn insert_cases(
         })?;
     }
 
-    write_documents_steps_and_decisions(tx, format, writes).await?;
+    write_documents_steps_and_decisions(tx, writes).await?;
     note_changed_mandates(tx, writes).await?;
     trace_changes(tx, writes).await?;
 
@@ -122,7 +119,7 @@ pub(crate) async fn insert_cases(
     register_file_owners(tx, &context.tenant, &submitted).await?;
 
     // Events come last, because the tenant's other writers wait from here until the commit.
-    record_changes(tx, format, context, writes).await
+    record_changes(tx, context, writes).await
 }
 
 /// Withdraws a locked case. A case in a licence batch must leave that first; the caller then discards the change.
@@ -210,7 +207,6 @@ fn advance_versions(context: &ChangeContext, writes: &mut [CaseWrite<'_>]) {
 
 async fn insert_case_rows(
     tx: &mut Tx,
-    format: StorageFormat,
     writes: &mut [CaseWrite<'_>],
     sales: &SaleIds,
 ) -> Result<BTreeSet<Uuid>> {
@@ -220,7 +216,7 @@ async fn insert_case_rows(
 
     let mut bodies = writes
         .iter_mut()
-        .map(|write| encode_case(format, write.tracked))
+        .map(|write| encode_case(write.tracked))
         .collect::<Result<Vec<_>>>()?
         .into_iter();
 
@@ -230,7 +226,7 @@ async fn insert_case_rows(
         // A new case has no journal yet.
         let encoded = bodies.by_ref().take(chunk.len());
         let (texts, packed) = encoded
-            .map(|body| (Cow::Owned(body.text), body.packed))
+            .map(|body| (Cow::Owned(body.text), Some(body.packed)))
             .collect();
 
         let ids: Vec<Uuid> = build_query!(
@@ -269,11 +265,7 @@ async fn insert_case_rows(
     Ok(stored)
 }
 
-async fn update_case_rows(
-    tx: &mut Tx,
-    format: StorageFormat,
-    writes: &mut [CaseWrite<'_>],
-) -> Result<u64> {
+async fn update_case_rows(tx: &mut Tx, writes: &mut [CaseWrite<'_>]) -> Result<u64> {
     const WITH: &str = "
         with v (tenant_id, id, stored_version, state, version, body, updated_at, category, powertrain, value_usd,
                 days_registered, clearing_seconds, exited, deregistered, make, packed, journal_packed, maker, seller_code,
@@ -310,7 +302,7 @@ async fn update_case_rows(
         .any(|write| write.tracked.indexed_columns_changed());
     let mut bodies = writes
         .iter_mut()
-        .map(|write| encode_case(format, write.tracked))
+        .map(|write| encode_case(write.tracked))
         .collect::<Result<Vec<_>>>()?
         .into_iter();
 
@@ -320,7 +312,7 @@ async fn update_case_rows(
         let vehicles = || cases().map(|case| case.vehicle.as_ref());
         let encoded = bodies.by_ref().take(chunk.len());
         let (texts, packed, journals) = encoded
-            .map(|body| (Cow::Owned(body.text), body.packed, body.journal))
+            .map(|body| (Cow::Owned(body.text), Some(body.packed), body.journal))
             .collect();
 
         rows += build_query!(&mut *tx, WITH, |query| {

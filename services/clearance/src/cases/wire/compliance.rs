@@ -4,7 +4,7 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 
-use crate::cases::domain::compliance::{ComplianceStatus, RecordedComplianceStatus};
+use crate::cases::domain::compliance::{ClearedValues, ComplianceStatus, RecordedComplianceStatus};
 use crate::cases::service::requests::RecordComplianceRequest;
 use crate::wire::{decode_reason, decode_request_id, encode_day};
 
@@ -27,12 +27,8 @@ pub(crate) fn decode_compliance_request(
         FieldFault::too_large(MAX_APPRAISERS, format!("is more than {MAX_APPRAISERS}"))
     });
     let reason = decode_reason(&mut violations, &message.reason, 10);
-    let cleared = message.update_mask.map_or_default(|mask| mask.paths);
-    let is_known =
-        |path: &String| path == "*" || ComplianceStatus::OPTIONAL_VALUES.contains(&path.as_str());
-    violations.check(cleared.iter().all(is_known), "update_mask", || {
-        FieldFault::not_one_of(&ComplianceStatus::OPTIONAL_VALUES)
-    });
+    let paths = message.update_mask.map_or_default(|mask| mask.paths);
+    let cleared = decode_cleared_values(&mut violations, &paths);
 
     let compliance = credit.map(|credit| ComplianceStatus {
         credit: credit
@@ -74,5 +70,22 @@ impl From<RecordedComplianceStatus> for pb::ExporterStanding {
             recorded_by: recorded.by,
             record_time: Some(wire::timestamp(recorded.at)),
         }
+    }
+}
+
+fn decode_cleared_values(violations: &mut Violations, paths: &[String]) -> ClearedValues {
+    const NAMES: [&str; 3] = ["filing_valid_until", "unrectified_violations", "appraisers"];
+
+    let is_known = |path: &String| path == "*" || NAMES.contains(&path.as_str());
+    violations.check(paths.iter().all(is_known), "update_mask", || {
+        FieldFault::not_one_of(&NAMES)
+    });
+
+    let [filing_valid_until, unrectified_violations, appraisers] =
+        NAMES.map(|name| paths.iter().any(|path| path == name || path == "*"));
+    ClearedValues {
+        filing_valid_until,
+        unrectified_violations,
+        appraisers,
     }
 }

@@ -8,7 +8,7 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
-use super::requests::{CorrectDeclarationRequest, DeregistrationRequest, ExitRequest};
+use super::requests::{CorrectDeclarationRequest, ExitRequest};
 use crate::cases::domain::Case;
 use crate::cases::domain::exit::VehicleExit;
 use crate::cases::domain::ground::Ground;
@@ -128,30 +128,21 @@ impl Certificates {
     pub(crate) async fn record_deregistration(
         &self,
         caller: &Caller,
-        request: DeregistrationRequest,
+        case_id: Uuid,
+        date: Date,
+        document: &str,
     ) -> Result<Case, Error> {
-        let DeregistrationRequest {
-            request_id,
-            case_id,
-            date,
-            document,
-        } = request;
-
         let context = self.callers.change_context(caller);
-        let hashed_fields = (case_id, date, &document);
-        let idempotency = self.callers.idempotent_request(
-            caller,
-            "RecordDeregistration",
-            &request_id,
-            &hashed_fields,
-        );
+        let idempotency =
+            self.callers
+                .idempotent_request(caller, "BatchReportDeregistrations", "", &());
 
         let today = self.clock.today_in_china();
         let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
             ensure_visible(caller, case)?;
             ensure_exporter_of_record(caller, &case.exporter.code)?;
             case.deregister(date)?;
-            case.deregistration_document.clone_from(&document);
+            document.clone_into(&mut case.deregistration_document);
 
             let certificate_state = issued.map(|issued| &issued.state);
             if let Some(problem) =
@@ -167,7 +158,7 @@ impl Certificates {
                 .and_then(CertificateState::used_at)
                 .map(|at| (day_in_china(at), "its certificate was used"));
             check_event_date(date, exit_day.or(use_day), today)?;
-            Ok(AuditEvent::with_reason("DEREGISTERED", &document))
+            Ok(AuditEvent::with_reason("DEREGISTERED", document))
         };
 
         self.store

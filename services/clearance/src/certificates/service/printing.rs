@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 use tongguan_access::Caller;
-use tongguan_certificate::{Certificate, PrintDetails, ReaderDetails, RussianDetails};
+use tongguan_certificate::{Certificate, PrintDetails, RussianDetails};
 use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_rpc::run_blocking;
@@ -45,17 +45,17 @@ impl Certificates {
             Err(Error::CaseNotFound { .. }) => None,
             Err(error) => return Err(error),
         };
-        let (details, mut reader) = self
+        let mut details = self
             .read_print_details(&caller.tenant, issued, case.as_ref(), background)
             .await?;
-        reader.exporter_latin_name = exporter_latin_name;
+        details.exporter_latin_name = exporter_latin_name;
 
         let certificate = Certificate::from_cose(&issued.cose)?;
         let html = wants_html
-            .then(|| certificate.to_html_for_reader(&details, &reader))
+            .then(|| certificate.to_html(&details))
             .transpose()?;
         let pdf = if wants_pdf {
-            render_pdf(certificate, details, reader).await?
+            render_pdf(certificate, details).await?
         } else {
             Vec::new()
         };
@@ -85,11 +85,11 @@ impl Certificates {
     ) -> Result<Vec<u8>, Error> {
         let certificate = Certificate::from_cose(&issued.cose)?;
         let background = self.derive_background(tenant, case, certificate.record());
-        let (details, mut reader) = self
+        let mut details = self
             .read_print_details(tenant, issued, Some(case), background.as_ref())
             .await?;
-        reader.exporter_latin_name = exporter_latin_name;
-        render_pdf(certificate, details, reader).await
+        details.exporter_latin_name = exporter_latin_name;
+        render_pdf(certificate, details).await
     }
 
     /// Collects what is printed beside the signed record.
@@ -99,7 +99,7 @@ impl Certificates {
         issued: &IssuedCertificate,
         case: Option<&Case>,
         background: Option<&Background>,
-    ) -> Result<(PrintDetails<'static>, ReaderDetails), Error> {
+    ) -> Result<PrintDetails<'static>, Error> {
         let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
         let limit = case.and_then(|case| case.certificate_limit);
         let odometer =
@@ -107,24 +107,17 @@ impl Certificates {
 
         let rules = self.read_condition_rules(tenant, issued.case).await?;
 
-        let mut reader = ReaderDetails::default();
-        if let Some(background) = background {
-            reader.exporter_name.clone_from(&background.exporter_name);
-        }
         let destination = Certificate::from_cose(&issued.cose)?.record().destination;
-        if Language::for_papers_to(destination.as_str()) == Language::Russian {
-            let mut russian = RussianDetails::default();
-            russian.conditions = rules
+        let reads_russian = Language::for_papers_to(destination.as_str()) == Language::Russian;
+        let russian = reads_russian.then(|| RussianDetails {
+            conditions: rules
                 .iter()
                 .map(|rule| rule.russian_without_facts().to_owned())
-                .collect();
-            limit
-                .map_or_default(ExpiryLimit::russian_label)
-                .clone_into(&mut russian.last_day_set_by);
-            reader.russian = Some(russian);
-        }
+                .collect(),
+            last_day_set_by: limit.map_or_default(ExpiryLimit::russian_label).to_owned(),
+        });
 
-        let details = PrintDetails {
+        Ok(PrintDetails {
             headline: background
                 .map(|background| background.headline.clone().revoked_if(is_revoked)),
             sources: background.map(|background| background.sources.clone()),
@@ -136,15 +129,16 @@ impl Certificates {
             contact: self.config.contact.clone(),
             verification_page: self.config.verification_page.clone(),
             photograph: None,
-        };
-        Ok((details, reader))
+            exporter_name: background.map_or_default(|background| background.exporter_name.clone()),
+            exporter_latin_name: String::new(),
+            russian,
+        })
     }
 }
 
 async fn render_pdf(
     certificate: Certificate,
     details: PrintDetails<'static>,
-    reader: ReaderDetails,
 ) -> Result<Vec<u8>, Error> {
-    run_blocking(move || Ok(certificate.to_pdf_for_reader(&details, &reader)?)).await
+    run_blocking(move || Ok(certificate.to_pdf(&details)?)).await
 }

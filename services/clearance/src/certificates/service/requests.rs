@@ -104,10 +104,3 @@ pub(crate) struct ExitRequest {
     pub(crate) exit: VehicleExit,
     pub(crate) is_return: bool,
 }
-
-pub(crate) struct DeregistrationRequest {
-    pub(crate) request_id: String,
-    pub(crate) case_id: Uuid,
-    pub(crate) date: Date,
-    pub(crate) document: String,
-}

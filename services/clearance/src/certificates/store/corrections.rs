@@ -86,14 +86,13 @@ impl CertificateStore {
                 if let Some(exit) = &mut tracked.case.exit {
                     correct_number.clone_into(&mut exit.declaration);
                 }
-                let saved =
-                    certificates::save_certificate(tx, self.format, context, &issued).await?;
+                let saved = certificates::save_certificate(tx, context, &issued).await?;
 
                 let description = format!("{recorded_number} is {correct_number}: {reason}");
                 let event = AuditEvent::with_reason("DECLARATION_CORRECTED", &description)
                     .with_certificate(issued.id)
                     .with_saved(saved);
-                write_case(tx, self.format, context, &mut tracked, event, None).await?;
+                write_case(tx, context, &mut tracked, event, None).await?;
                 if issued.id == id {
                     corrected = Some(issued);
                 }
@@ -103,7 +102,7 @@ impl CertificateStore {
                 && batch.declaration == recorded_number
             {
                 correct_number.clone_into(&mut batch.declaration);
-                batches::save_batch(tx, self.format, context, batch).await?;
+                batches::save_batch(tx, context, batch).await?;
             }
             corrected.ok_or_else(not_found)?
         })
@@ -152,23 +151,22 @@ impl CertificateStore {
 
                 let mut event = change(case, issued.as_mut())?;
                 if let Some(issued) = &issued {
-                    event = event.with_saved(
-                        certificates::save_certificate(tx, self.format, context, issued).await?,
-                    );
+                    event = event
+                        .with_saved(certificates::save_certificate(tx, context, issued).await?);
                 }
                 if case.batch == Some(id) && !case.state.is_closed() {
                     dropped.retain(|dropped| *dropped != case.id);
                     // The day of the wrong licence may have moved that of the application.
                     case.applied_on = case.applied_on.max(batch.submitted_at.map(day_in_china));
                 }
-                write_case(tx, self.format, context, &mut tracked, event, None).await?;
+                write_case(tx, context, &mut tracked, event, None).await?;
             }
 
             batch.state = BatchState::Submitted;
             batch.licence = None;
             // With the line of a case that has left, no licence could be entered again.
             batch.remove_lines(&dropped);
-            batches::save_batch(tx, self.format, context, &mut batch).await?;
+            batches::save_batch(tx, context, &mut batch).await?;
             Ok(batch)
         })
     }
@@ -191,10 +189,9 @@ impl CertificateStore {
                 certificates::lock_case_and_certificate(tx, tenant, id).await?;
             issued.adopt_settlement(&copy);
             let event = change(&mut issued, &mut tracked.case)?;
-            let event = event.with_saved(
-                certificates::save_certificate(tx, self.format, context, &issued).await?,
-            );
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
+            let event =
+                event.with_saved(certificates::save_certificate(tx, context, &issued).await?);
+            write_case(tx, context, &mut tracked, event, None).await?;
 
             let vehicle = AffectedCases::Vin(tracked.case.vin.to_string());
             follow::mark_for_reevaluation(tx, tenant, &[vehicle]).await?;
@@ -205,7 +202,7 @@ impl CertificateStore {
                 let cases: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
                 if !is_any_certificate_used(tx, tenant, &cases, &batch.declaration).await? {
                     batch.declaration.clear();
-                    batches::save_batch(tx, self.format, context, &mut batch).await?;
+                    batches::save_batch(tx, context, &mut batch).await?;
                 }
             }
 

@@ -8,9 +8,7 @@ use futures::future::BoxFuture;
 use time::OffsetDateTime;
 use tongguan_certificate::log::entry::leaf_hash;
 use tongguan_certificate::{SignedCheckpoint, Tree};
-use tongguan_storage::{
-    self as storage, IdempotentRequest, Result, StorageFormat, Tx, fault_injection,
-};
+use tongguan_storage::{self as storage, IdempotentRequest, Result, Tx, fault_injection};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -130,8 +128,8 @@ impl CertificateStore {
                 });
             }
 
-            write_cases(tx, self.format, context, &mut writes).await?;
-            log_and_store_certificates(tx, self.format, context.at, &mut signed, log).await?;
+            write_cases(tx, context, &mut writes).await?;
+            log_and_store_certificates(tx, context.at, &mut signed, log).await?;
             Ok(IssueOutcome {
                 certified: unchanged,
                 already_exported,
@@ -175,11 +173,11 @@ impl CertificateStore {
             let certificate_state = superseded.state.as_of(context.at, superseded.expires_at);
             superseded.state = certificate_state.supersede(signed.issued.id)?;
             // The event is about the new certificate.
-            let _ = save_certificate(tx, self.format, context, &superseded).await?;
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
+            let _ = save_certificate(tx, context, &superseded).await?;
+            write_case(tx, context, &mut tracked, event, None).await?;
 
             let mut issued = [(&context.tenant, &mut signed)];
-            log_and_store_certificates(tx, self.format, context.at, &mut issued, log).await?;
+            log_and_store_certificates(tx, context.at, &mut issued, log).await?;
             IssuedCertificate {
                 record: record_as_json(&signed.certificate),
                 ..signed.issued
@@ -194,7 +192,6 @@ impl CertificateStore {
 /// after all other rows.
 pub(super) async fn log_and_store_certificates(
     tx: &mut Tx,
-    format: StorageFormat,
     at: OffsetDateTime,
     signed: &mut [(&Tenant, &mut SignedCertificate)],
     log: &LogSigningContext<'_>,
@@ -243,7 +240,7 @@ pub(super) async fn log_and_store_certificates(
         .iter()
         .map(|(tenant, pending)| (*tenant, &**pending))
         .collect();
-    insert_certificates(tx, format, at, &signed).await?;
+    insert_certificates(tx, at, &signed).await?;
     if !fault_injection::is_enabled("lost-checkpoint") {
         insert_checkpoint(tx, checkpoint.checkpoint().size, checkpoint.note()).await?;
     }

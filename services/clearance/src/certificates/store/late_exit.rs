@@ -57,10 +57,9 @@ impl CertificateStore {
 
             let declaration = issued.state.declaration_number().unwrap_or_default();
             if let Some(batch) = tracked.case.batch {
-                record_customs_clearance(tx, self.format, context, batch, declaration, true)
-                    .await?;
+                record_customs_clearance(tx, context, batch, declaration, true).await?;
             }
-            let saved = save_certificate(tx, self.format, context, &issued).await?;
+            let saved = save_certificate(tx, context, &issued).await?;
 
             let lines = [
                 AuditEvent::with_reason("CONSUMED", "reported afterwards").with_certificate(id),
@@ -68,7 +67,7 @@ impl CertificateStore {
             ]
             .map(|event| AuditEntry::new(&tracked.case, event.with_saved(saved.clone())));
             let mut writes = [CaseWrite::new(tenant, &mut tracked, &lines)];
-            match write_cases(tx, self.format, context, &mut writes).await {
+            match write_cases(tx, context, &mut writes).await {
                 // The case is open again, and a VIN has one open case.
                 Err(Error::Storage(error)) if error.is_unique_violation() => {
                     return Err(Error::CaseOpen { vin });

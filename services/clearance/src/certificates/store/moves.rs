@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use sqlx::types::Json;
-use tongguan_storage::{IdempotentRequest, Result, StorageFormat, Tx, build_query, on, push_list};
+use tongguan_storage::{IdempotentRequest, Result, Tx, build_query, on, push_list};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -88,7 +88,7 @@ impl CertificateStore {
             let (tracked, issued) = lock_case_and_certificate(tx, &context.tenant, id).await?;
             let mut car = LockedCar::new(tracked, issued, context);
             car.change(change)?;
-            save_changed_cars(tx, self.format, context, std::slice::from_mut(&mut car)).await?;
+            save_changed_cars(tx, context, std::slice::from_mut(&mut car)).await?;
             car.issued
         })
     }
@@ -118,7 +118,7 @@ impl CertificateStore {
 
             let mut cars = add_certificates(tx, context, cases).await?;
             change(&locked, &mut cars)?;
-            save_changed_cars(tx, self.format, context, &mut cars).await?;
+            save_changed_cars(tx, context, &mut cars).await?;
             LicenceChanged {
                 is_first_request: true,
             }
@@ -230,7 +230,6 @@ async fn add_certificates(
 /// Writes the changed cars, and notes in their batch the declaration that has cleared them.
 async fn save_changed_cars(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     cars: &mut [LockedCar],
 ) -> Result<(), Error> {
@@ -257,12 +256,12 @@ async fn save_changed_cars(
         })
         .collect();
     for (batch, declaration, is_used) in clearances {
-        record_customs_clearance(tx, format, context, batch, declaration, is_used).await?;
+        record_customs_clearance(tx, context, batch, declaration, is_used).await?;
     }
 
     let mut lines = Vec::with_capacity(changed.len());
     for (event, car) in &changed {
-        let saved = save_certificate(tx, format, context, &car.issued).await?;
+        let saved = save_certificate(tx, context, &car.issued).await?;
         lines.push([AuditEntry::new(
             &car.tracked.case,
             event.clone().with_saved(saved),
@@ -273,5 +272,5 @@ async fn save_changed_cars(
         .zip(&lines)
         .map(|((_, car), lines)| CaseWrite::new(&context.tenant, &mut car.tracked, lines))
         .collect();
-    write_cases(tx, format, context, &mut writes).await
+    write_cases(tx, context, &mut writes).await
 }

@@ -1,14 +1,12 @@
-//! Decodes the records of exit and deregistration.
+//! Decodes the records of exits.
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::FieldFault;
 
 use crate::cases::domain::exit::VehicleExit;
-use crate::certificates::service::requests::{
-    DeregistrationRequest, ExitCorrection, ExitRequest, TakeBackExitRequest,
-};
-use crate::wire::numbers::{decode_declaration_number, decode_deregistration_number};
+use crate::certificates::service::requests::{ExitCorrection, ExitRequest, TakeBackExitRequest};
+use crate::wire::numbers::decode_declaration_number;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 
 pub(super) const MAX_PORT_CHARS: usize = 100;
@@ -67,20 +65,4 @@ pub(crate) fn decode_exit_to_take_back(
         reason: decode_reason(&mut violations, &message.reason, 10),
     };
     violations.finish_with(Some(request))
-}
-
-pub(crate) fn decode_deregistration(
-    message: pb::RecordDeregistrationRequest,
-) -> Result<DeregistrationRequest, Invalid> {
-    let mut violations = Violations::default();
-    let request_id = decode_request_id(&mut violations, message.request_id);
-    let id = decode_uuid(&mut violations, "case_id", &message.case_id);
-    let document = decode_deregistration_number(&mut violations, &message.document);
-    let date = violations.day("date", message.date);
-    Ok(DeregistrationRequest {
-        request_id,
-        case_id: id,
-        date: violations.finish_with(date)?,
-        document,
-    })
 }

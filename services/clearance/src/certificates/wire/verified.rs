@@ -270,7 +270,6 @@ pub(crate) fn encode_verification(
             .unwrap_or_default(),
         status_time: online.then(|| wire::timestamp(verified.at)),
         status_age: online.then(pbjson_types::Duration::default),
-        car_matches: !compared.is_empty() && compared.iter().all(|comparison| comparison.agrees),
         comparisons: compared,
         verify_time: Some(wire::timestamp(verified.at)),
         simulated: report.simulated,

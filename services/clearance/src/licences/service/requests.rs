@@ -7,11 +7,10 @@ use uuid::Uuid;
 
 use crate::licences::domain::RecordedLicence;
 
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone)]
 pub(crate) struct NewBatch {
     pub(crate) commodity_code: String,
     pub(crate) destination: Country,
-    pub(crate) declared_quantity: u32,
     pub(crate) cases: Vec<Uuid>,
 }
 

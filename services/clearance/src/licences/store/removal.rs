@@ -1,6 +1,6 @@
 //! Takes cases out of a batch that has no licence yet.
 
-use tongguan_storage::{self as storage, StorageFormat, Tx};
+use tongguan_storage::{self as storage, Tx};
 use uuid::Uuid;
 
 use super::apply_batch_changes;
@@ -18,7 +18,7 @@ impl LicenceStore {
         case_ids: &[Uuid],
     ) -> Result<Batch, Error> {
         storage::transaction!(self.db, Error, |tx| {
-            remove_cases_from_batch(tx, self.format, context, id, case_ids).await
+            remove_cases_from_batch(tx, context, id, case_ids).await
         })
     }
 }
@@ -26,7 +26,6 @@ impl LicenceStore {
 /// The other cars of a submitted batch must be applied for again.
 pub(crate) async fn remove_cases_from_batch(
     tx: &mut Tx,
-    format: StorageFormat,
     context: &ChangeContext,
     id: Uuid,
     case_ids: &[Uuid],
@@ -56,7 +55,7 @@ pub(crate) async fn remove_cases_from_batch(
     let mut batch = read_batch(tx, &context.tenant, id, true)
         .await?
         .ok_or(Error::BatchNotFound { id })?;
-    apply_batch_changes(tx, format, context, &mut batch, &[], &[&reopen, &remove]).await?;
-    save_batch(tx, format, context, &mut batch).await?;
+    apply_batch_changes(tx, context, &mut batch, &[], &[&reopen, &remove]).await?;
+    save_batch(tx, context, &mut batch).await?;
     Ok(batch)
 }

@@ -88,7 +88,7 @@ impl SaleStore {
             }
 
             if batch != stored {
-                save_batch(tx, self.format, context, &mut batch).await?;
+                save_batch(tx, context, &mut batch).await?;
             }
             Ok(batch)
         })
@@ -150,7 +150,7 @@ impl SaleStore {
         follow::mark_for_reevaluation(tx, tenant, &[AffectedCases::Vin(case.vin.to_string())])
             .await?;
         let event = AuditEvent::with_reason(AMENDED, &changes.join("; "));
-        write_case(tx, self.format, context, &mut tracked, event, None).await
+        write_case(tx, context, &mut tracked, event, None).await
     }
 
     /// The worker judges the successor once more before it gets its certificate, as after any licence.
@@ -191,7 +191,6 @@ impl SaleStore {
         .map(|event| AuditEntry::new(case, event));
         write_cases(
             tx,
-            self.format,
             context,
             &mut [CaseWrite::new(&context.tenant, &mut tracked, &lines)],
         )
@@ -227,7 +226,7 @@ impl SaleStore {
             .map_err(|problem| Error::invalid_field("quantity", problem))?;
 
         for mut tracked in holders {
-            write_case(tx, self.format, context, &mut tracked, event.clone(), None).await?;
+            write_case(tx, context, &mut tracked, event.clone(), None).await?;
         }
         Ok(())
     }

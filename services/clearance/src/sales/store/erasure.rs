@@ -65,7 +65,7 @@ impl SaleStore {
             }
 
             let write = CaseWrite::new(&context.tenant, &mut tracked, &[]);
-            write_cases(tx, self.format, context, &mut [write]).await
+            write_cases(tx, context, &mut [write]).await
         })
     }
 }

@@ -65,13 +65,7 @@ impl Officers {
         officer: &Caller,
         request: OfficerDecisionRequest,
     ) -> Result<Case, Error> {
-        let OfficerDecisionRequest {
-            request_id,
-            case_id: id,
-            is_ready,
-            reason,
-        } = request;
-
+        let id = request.case_id;
         let caller = &self
             .callers
             .switch_for_change(officer, RecordId::Case(id))
@@ -79,23 +73,13 @@ impl Officers {
         let idempotency = self.callers.idempotent_request(
             caller,
             "DecideCase",
-            &request_id,
-            &(id, is_ready, &reason),
+            &request.request_id,
+            &(id, request.is_ready, &request.reason),
         );
 
-        let case = self
-            .apply_officer_decision(
-                caller,
-                idempotency,
-                id,
-                is_ready,
-                reason,
-                officers::decide_as_single_officer,
-            )
-            .await?;
-        self.revoke_certificates_that_lost(officer, &caller.tenant, &case)
-            .await?;
-        Ok(case)
+        let procedure = officers::decide_as_single_officer;
+        self.apply_officer_decision(officer, caller, idempotency, request, procedure)
+            .await
     }
 
     /// Takes one officer's part in overriding a case's decision, which needs two people: the first call proposes the outcome, and
@@ -105,13 +89,7 @@ impl Officers {
         officer: &Caller,
         request: OfficerDecisionRequest,
     ) -> Result<Case, Error> {
-        let OfficerDecisionRequest {
-            request_id,
-            case_id: id,
-            is_ready,
-            reason,
-        } = request;
-
+        let id = request.case_id;
         let caller = &self
             .callers
             .switch_for_change(officer, RecordId::Case(id))
@@ -119,27 +97,17 @@ impl Officers {
         if !caller.person {
             return Err(Error::PersonRequired);
         }
-        let hashed_fields = (id, is_ready, &reason, &caller.subject);
+        let hashed_fields = (id, request.is_ready, &request.reason, &caller.subject);
         let idempotency = self.callers.idempotent_request(
             caller,
             "OverrideDecision",
-            &request_id,
+            &request.request_id,
             &hashed_fields,
         );
 
-        let case = self
-            .apply_officer_decision(
-                caller,
-                idempotency,
-                id,
-                is_ready,
-                reason,
-                officers::override_decision,
-            )
-            .await?;
-        self.revoke_certificates_that_lost(officer, &caller.tenant, &case)
-            .await?;
-        Ok(case)
+        let procedure = officers::override_decision;
+        self.apply_officer_decision(officer, caller, idempotency, request, procedure)
+            .await
     }
 
     /// Drops an override that waits for its second person.
@@ -183,15 +151,21 @@ impl Officers {
     }
 
     /// Runs `procedure`, a single officer's decision or an override, on a case in one transaction, and wakes the worker.
+    /// `caller` is the `officer` in the tenant of the case.
     async fn apply_officer_decision(
         &self,
+        officer: &Caller,
         caller: &Caller,
         idempotency: IdempotentRequest,
-        id: Uuid,
-        is_ready: bool,
-        reason: String,
+        request: OfficerDecisionRequest,
         procedure: DecisionProcedure,
     ) -> Result<Case, Error> {
+        let OfficerDecisionRequest {
+            case_id: id,
+            is_ready,
+            reason,
+            ..
+        } = request;
         let action = self.build_officer_action(caller, reason);
         let outcome = if is_ready {
             DecisionOutcome::Ready
@@ -228,6 +202,8 @@ impl Officers {
 
         self.wake_worker.notify_one();
         metrics::record_officer_decision(&case);
+        self.revoke_certificates_that_lost(officer, tenant, &case)
+            .await?;
         Ok(case)
     }
 

@@ -58,7 +58,7 @@ impl SupervisionStore {
                     decide,
                 )
                 .await?;
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
+            write_case(tx, context, &mut tracked, event, None).await?;
             tracked.case
         })
     }
@@ -84,7 +84,7 @@ impl SupervisionStore {
                     decide,
                 )
                 .await?;
-            write_case(tx, self.format, context, &mut tracked, event, None).await?;
+            write_case(tx, context, &mut tracked, event, None).await?;
             certificate
         })
     }
@@ -156,7 +156,7 @@ impl SupervisionStore {
                 .clone()
                 .as_of(context.at, certificate.expires_at);
             let event = decide(case, Some(&mut certificate.state), &mut decision_context)?;
-            let saved = save_certificate(tx, self.format, context, certificate).await?;
+            let saved = save_certificate(tx, context, certificate).await?;
             event.with_certificate(certificate.id).with_saved(saved)
         } else {
             decide(case, None, &mut decision_context)?

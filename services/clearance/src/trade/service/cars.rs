@@ -377,14 +377,9 @@ impl Trade {
         let context = self.callers.change_context(caller);
         // The results of the call are stored only at its end. After a crash, its repetition must
         // find each submission that was stored.
-        let key = if request_id.is_empty() {
-            String::new()
-        } else {
-            format!("{request_id}/{}", car.case.id)
-        };
-        let idempotency = self
-            .callers
-            .idempotent_request(caller, "SubmitCar", &key, &());
+        let idempotency =
+            self.callers
+                .idempotent_part(caller, "SubmitCar", request_id, car.case.id);
         let today = self.clock.today_in_china();
 
         let id = car.case.id;

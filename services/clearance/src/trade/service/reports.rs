@@ -3,7 +3,7 @@
 //! A report runs the use case that an officer's record would, so the same checks stop it. The case notes that no authority
 //! recorded the step, and the certificate's sources say so.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use time::{Date, Duration};
 use tongguan_access::Caller;
@@ -18,9 +18,7 @@ use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::service::CustomsInput;
 use crate::certificates::service::exits::check_event_date;
-use crate::certificates::service::requests::{
-    ConsumeRequest, DeregistrationRequest, ExitRequest, ReserveRequest,
-};
+use crate::certificates::service::requests::{ConsumeRequest, ExitRequest, ReserveRequest};
 use crate::error::Error;
 use crate::licences::domain::{Batch, MAX_VEHICLES};
 use crate::licences::service::requests::{LicenceInput, NewBatch, RecordLicenceRequest};
@@ -63,13 +61,31 @@ impl Trade {
     pub(crate) async fn group_cars_into_batches(
         &self,
         caller: &Caller,
+        request_id: &str,
         ids: Vec<Uuid>,
     ) -> Result<CreatedBatches, Error> {
         let cars = self.read_requested_cars(caller, &ids).await?;
 
+        // The results of the call are stored only at its end. After a crash, its repetition must
+        // find each batch that was stored.
+        let current_batch_ids: BTreeSet<Uuid> = ids
+            .iter()
+            .filter_map(|&id| cars.get_as_exporter(id).ok()?.case.batch)
+            .collect();
+        let mut batches = Vec::new();
+        for id in current_batch_ids {
+            let earlier = self.licences.find_formed_batch(caller, request_id, id);
+            batches.extend(earlier.await?);
+        }
+        let is_in_earlier_batch =
+            |car: &Car| batches.iter().any(|batch| car.case.batch == Some(batch.id));
+
         let mut problems: BTreeMap<Uuid, Error> = BTreeMap::new();
         let mut groups: BTreeMap<LicenceGroupKey, Vec<&Case>> = BTreeMap::new();
         for &id in &ids {
+            if cars.get_as_exporter(id).is_ok_and(is_in_earlier_batch) {
+                continue;
+            }
             match cars.get_as_exporter(id).and_then(ensure_can_join_batch) {
                 Ok(car) => {
                     let key = LicenceGroupKey {
@@ -85,18 +101,16 @@ impl Trade {
             }
         }
 
-        let mut batches = Vec::new();
         for (key, cases) in &groups {
             for members in split_into_batches(cases) {
                 let request = NewBatch {
                     commodity_code: key.commodity_code.clone(),
                     destination: key.destination,
-                    declared_quantity: members.len() as u32,
                     cases: members.clone(),
                 };
                 match self
                     .licences
-                    .create_batch(caller, (String::new(), request))
+                    .create_batch(caller, request_id, request)
                     .await
                 {
                     Ok(batch) => batches.push(batch),
@@ -302,18 +316,11 @@ impl Trade {
         for id in ids {
             let outcome = match cars.get_as_exporter(id) {
                 Ok(car) if car.case.deregistered == Some(date) => Ok(()),
-                Ok(_) => {
-                    let request = DeregistrationRequest {
-                        request_id: String::new(),
-                        case_id: id,
-                        date,
-                        document: document.clone(),
-                    };
-                    self.certificates
-                        .record_deregistration(caller, request)
-                        .await
-                        .map(drop)
-                }
+                Ok(_) => self
+                    .certificates
+                    .record_deregistration(caller, id, date, &document)
+                    .await
+                    .map(drop),
                 Err(error) => Err(error),
             };
             results.push(cars.build_result(id, outcome));

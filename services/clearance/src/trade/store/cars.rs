@@ -125,7 +125,7 @@ impl TradeStore {
                 writes.push(CaseWrite::new(tenant, tracked, std::slice::from_ref(line)));
             }
         }
-        insert_cases(tx, self.format, context, &mut writes, sales).await?;
+        insert_cases(tx, context, &mut writes, sales).await?;
         follow::subscribe_tenant_to_peers(tx, tenant).await?;
 
         // `writes` now holds only the cases that were inserted.
@@ -182,7 +182,7 @@ impl TradeStore {
                 .map(|(tracked, line)| CaseWrite::new(tenant, tracked, std::slice::from_ref(line)))
                 .collect();
 
-            write_cases(tx, self.format, context, &mut writes).await?;
+            write_cases(tx, context, &mut writes).await?;
             follow::mark_for_reevaluation(tx, tenant, &vehicles).await?;
             Ok(())
         })

@@ -13,7 +13,7 @@ use crate::edge::descriptors::{collect_nested_message_types, is_required};
 pub(super) fn all_message_and_enum_schemas() -> Map<String, Value> {
     let mut requests = BTreeMap::new();
     let mut responses = BTreeMap::new();
-    for method in &catalogue().methods {
+    for method in catalogue().public_methods() {
         collect_nested_message_types(&method.input, &mut requests);
         collect_nested_message_types(&method.output, &mut responses);
     }

@@ -23,7 +23,7 @@ type TypesByName = BTreeMap<String, TypeDocumentation>;
 /// Returns one chapter for the types of each package, sorted by full name.
 pub(super) fn render_type_chapters() -> Vec<Chapter> {
     let mut messages = BTreeMap::new();
-    for method in &catalogue().methods {
+    for method in catalogue().public_methods() {
         collect_nested_message_types(&method.input, &mut messages);
         collect_nested_message_types(&method.output, &mut messages);
     }

@@ -71,7 +71,7 @@ pub(super) async fn submit_report_batch(
 fn split_into_readable_reports_and_problems(
     body: &[u8],
 ) -> Option<(Vec<Value>, Vec<Option<Value>>)> {
-    let mut body: Value = serde_json::from_slice(message::without_bom(body)).ok()?;
+    let mut body: Value = serde_json::from_str(&message::decode_json_body(body).ok()?).ok()?;
     let Value::Array(reports) = body.get_mut("inspections")?.take() else {
         return None;
     };

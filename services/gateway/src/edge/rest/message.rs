@@ -1,5 +1,7 @@
 //! Converts JSON to messages by the descriptors of `proto/`, and reports all invalid values at once.
 
+use std::borrow::Cow;
+
 use std::collections::HashSet;
 use std::fmt;
 
@@ -9,22 +11,27 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tongguan_access::UniqueKeysJson;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_text::{Charset, UTF_8};
 use tongguan_vocabulary::FieldFault;
 
 use crate::Error;
 
-/// Removes the byte order mark that Windows programs write before UTF-8.
-pub(crate) fn without_bom(body: &[u8]) -> &[u8] {
-    body.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(body)
+/// The text of a JSON body. Windows programs write a byte-order mark before it.
+pub(crate) fn decode_json_body(body: &[u8]) -> Result<Cow<'_, str>, Error> {
+    let decoded = tongguan_text::decode(body, Charset::Stated(UTF_8));
+    if decoded.has_errors {
+        return Err(Error::NotJson("it must be in UTF-8".to_owned()));
+    }
+    Ok(decoded.text)
 }
 
 /// Reads the JSON object of a body. An empty body is an empty object.
 pub(crate) fn parse_json_object(body: &[u8]) -> Result<Map<String, Value>, Error> {
-    let body = without_bom(body);
+    let body = decode_json_body(body)?;
     if body.is_empty() {
         return Ok(Map::new());
     }
-    match serde_json::from_slice(body) {
+    match serde_json::from_str(&body) {
         Ok(UniqueKeysJson(Value::Object(fields))) => Ok(fields),
         Ok(_) => Err(Error::NotJson("it must be an object".to_owned())),
         Err(error) => Err(Error::NotJson(error.to_string())),

@@ -85,7 +85,7 @@ pub(crate) struct Job {
     pub(crate) state: JobState,
     /// True if the job accepts more cars.
     pub(crate) open: bool,
-    /// True if the cars are stored in blocks.
+    /// True if the cars are stored in blocks. Only jobs of the earlier storage format JSON have a row for each car.
     #[serde(default)]
     pub(crate) packed: bool,
     pub(crate) rows: u64,
@@ -133,7 +133,7 @@ impl Job {
             markets,
             state: JobState::Running,
             open: more_parts_follow,
-            packed: false,
+            packed: true,
             rows: row_count,
             done: 0,
             refused: 0,

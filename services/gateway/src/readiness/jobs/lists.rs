@@ -2,7 +2,7 @@
 
 use tongguan_access::Caller;
 use tongguan_rpc::run_blocking;
-use tongguan_storage::{IdempotentRequest, StorageFormat};
+use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::Tenant;
 use tracing::instrument;
 
@@ -77,7 +77,6 @@ impl JobService {
             basis: self
                 .fetch_basis(tenant, &party, &markets, own_markets)
                 .await,
-            packed: StorageFormat::read_from(database).await? >= StorageFormat::Packed,
             list: Some(UploadedListInfo {
                 name,
                 language: list.language.code().to_owned(),

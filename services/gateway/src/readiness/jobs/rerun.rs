@@ -41,7 +41,7 @@ impl JobService {
         let job = Job {
             packed: source.packed,
             list: source.list,
-            // Whoever made the job, the caller must not learn about the cars of another exporter.
+            // The caller must not learn about another exporter's cars, even if the tenant's staff started the job.
             exporter: caller
                 .limit_on_vehicles()
                 .map(str::to_owned)

@@ -122,8 +122,7 @@ impl PeerClients {
         }
     }
 
-    /// Returns the answer of the rules for each car. It is `None` if the rules refuse the car, or run in an older version without
-    /// short answers.
+    /// Returns the answer of the rules for each car. It is `None` if the rules refuse the car.
     pub(crate) async fn evaluate_cars_for_markets(
         &self,
         tenant: &Tenant,

@@ -40,7 +40,6 @@ pub(crate) struct RulesQuery {
 pub(crate) struct RulesAnswer {
     /// China's verdict first, then those of the markets; empty if only the short answer was requested.
     pub(crate) verdicts: Vec<Verdict>,
-    /// `None` if the rules run in an older version without short answers.
     pub(crate) short: Option<EncodedCarAnswer>,
 }
 

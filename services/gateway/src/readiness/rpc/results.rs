@@ -143,7 +143,7 @@ impl ResultCursor {
     }
 }
 
-/// Converts a stored result of a job to a row of the API. The compressed (`Packed`) format stores no detailed verdicts, so they
+/// Converts a stored result of a job to a row of the API. A packed job stores no detailed verdicts, so they
 /// are computed again unless only the short answer is wanted. The cells of the uploaded spreadsheet are kept only on request.
 async fn decode_stored_result(
     reader: &JobResultReader,

@@ -16,8 +16,8 @@ use crate::store::release_lease;
 const LEASE_DURATION: Duration = Duration::seconds(60);
 /// The name of a job's lease is this prefix and its id.
 const JOB_LEASE_PREFIX: &str = "readiness-job/";
-/// The retries of all jobs share one lease. A gateway of 0.3.0 holds it for all its work, and would not notice that another
-/// one has retried the same rows.
+/// The retries of all jobs share one lease. A gateway of 0.7.0 takes it too, and would not notice
+/// that another one has retried the same rows.
 const RETRY_LEASE: &str = "readiness-jobs";
 
 /// A job that one worker may work on.

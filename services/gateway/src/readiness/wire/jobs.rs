@@ -201,15 +201,7 @@ pub(crate) fn encode_checked_row_as_json(
         refused,
         incomplete,
     } = flags_for_checked_car(&answer);
-    let mut row = encode_readiness_row(row_number, key, answer);
-
-    // Older replicas refuse stored JSON with a field that they do not know.
-    if let Some(problem) = &mut row.problem {
-        for violation in &mut problem.field_violations {
-            violation.reason.clear();
-            violation.arguments.clear();
-        }
-    }
+    let row = encode_readiness_row(row_number, key, answer);
 
     CheckedRow {
         answer: serde_json::to_value(row).unwrap_or_default(),
@@ -435,15 +427,5 @@ mod tests {
 
         let has = |row: &pb::ReadinessRow| row.readiness.as_ref().unwrap().answer.is_some();
         assert_eq!(rows.each_ref().map(has), [true, false]);
-    }
-
-    #[test]
-    fn row_stored_as_json_has_only_the_fields_that_older_replicas_know() {
-        let refusal = Invalid::of_field("key", FieldFault::too_long(64, "is too long"));
-
-        let row = encode_checked_row_as_json(0, String::new(), Err(refusal.into()));
-
-        let expected = serde_json::json!([{ "field": "key", "description": "is too long" }]);
-        assert_eq!(row.answer["problem"]["fieldViolations"], expected);
     }
 }

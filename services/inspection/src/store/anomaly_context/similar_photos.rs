@@ -10,7 +10,7 @@ use super::{MatchingReportRow, SUBQUERIES_PER_STATEMENT};
 use crate::domain::anomaly::SimilarPhotoPair;
 use crate::domain::picture::HashedPhoto;
 use crate::store::evidence::parse_perceptual_hash;
-use crate::store::push_comparable_tenants_condition;
+use crate::store::{AskingTenant, push_comparable_tenants_condition};
 
 /// Most candidates with a common band that are compared for one perceptual hash. A hash with more candidates identifies no
 /// picture.
@@ -96,10 +96,8 @@ fn push_similarity_subqueries<'t, D>(
             bands.push_unseparated(")");
         }
 
-        // `'' ||` makes the tenant an expression, so that SQLite uses the index of bands instead of reading all of a
-        // sandbox's photographs.
-        query.push(") and '' || ");
-        push_comparable_tenants_condition(query, "b", tenant);
+        query.push(") and ");
+        push_comparable_tenants_condition(query, "b", AskingTenant::Bound(tenant));
         query
             .push(" and b.sha256 <> ")
             .push_bind(photo.sha256.as_str());

@@ -85,8 +85,6 @@ impl CheckArgs {
                 all_rules: false,
                 language: self.language_args.language().code().to_owned(),
                 short: false,
-                // A server of 0.3.0 cuts the answer otherwise.
-                unabridged: true,
                 costs: costs.clone(),
             })?;
             let response = client

@@ -5,8 +5,9 @@ use std::path::Path;
 
 use image::{DynamicImage, ImageFormat, ImageReader};
 use tongguan_certificate::{Certificate, Error, TrustBundle, qr};
+use tongguan_text::{Charset, UTF_8};
 
-use crate::cli::{CommandError, join_texts, output, text};
+use crate::cli::{CommandError, join_texts, output};
 
 /// Reads the argument: the text of a QR code, or the content of a file.
 pub(super) fn read_presented_certificate(argument: &str) -> Result<Vec<u8>, CommandError> {
@@ -30,10 +31,12 @@ pub(super) fn read_presented_certificate(argument: &str) -> Result<Vec<u8>, Comm
         return read_qr_picture(bytes, format)
             .map_err(|problem| CommandError::Input(format!("{name}: {problem}")));
     }
-    Ok(match text::decode_utf8_or_utf16(&bytes) {
-        Some(text) => restore_qr_text(&text).unwrap_or_else(|| text.into_bytes()),
-        None => bytes,
-    })
+    let decoded = tongguan_text::decode(&bytes, Charset::Stated(UTF_8));
+    // The COSE envelope and the PDF are no texts.
+    if decoded.has_errors {
+        return Ok(bytes);
+    }
+    Ok(restore_qr_text(&decoded.text).unwrap_or_else(|| decoded.text.as_bytes().to_vec()))
 }
 
 /// Restores the text of a code after changes by mail, clipboards and keyboards. Spaces of the code itself are kept.

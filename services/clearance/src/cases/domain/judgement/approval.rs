@@ -7,25 +7,50 @@ use super::Judgement;
 use crate::cases::domain::case::{Case, VehicleSummary};
 use crate::cases::domain::correction::Correction;
 
-/// Identifies the case as it was judged. A car is judged before the transaction that acts on it, which compares the stamp.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct CaseStamp {
+/// The case as it was when its evidence was read. A car is judged before the transaction that acts
+/// on it, which compares the stamp.
+#[derive(Debug, Clone)]
+pub struct CaseStamp {
     id: Uuid,
     round: u32,
+    certificate: Option<Uuid>,
     suspended_because: Option<String>,
+    version: u64,
 }
 
 impl CaseStamp {
-    pub(super) fn of(case: &Case) -> Self {
+    /// Stamps a case as it is now.
+    pub fn of(case: &Case) -> Self {
         Self {
             id: case.id,
             round: case.round,
+            certificate: case.certificate,
             suspended_because: case.suspended_because.clone(),
+            version: case.version,
         }
+    }
+
+    /// Fails if the case was submitted, certified, suspended or reinstated since.
+    pub fn ensure_matches(&self, case: &Case) -> Result<(), StaleJudgement> {
+        let matches = self.id == case.id
+            && self.round == case.round
+            && self.certificate == case.certificate
+            && self.suspended_because == case.suspended_because;
+        matches.then_some(()).ok_or(StaleJudgement)
+    }
+
+    /// Also fails for any other change, such as an officer's proposal, which older evidence must not
+    /// undo. A valid certificate is exempt, so that its exporter cannot delay a suspension by edits.
+    pub fn ensure_evidence_fits(&self, case: &Case) -> Result<(), StaleJudgement> {
+        let has_valid_certificate = case.is_certified() && case.suspended_because.is_none();
+        if self.version != case.version && !has_valid_certificate {
+            return Err(StaleJudgement);
+        }
+        self.ensure_matches(case)
     }
 }
 
-/// The case was submitted, suspended or reinstated after its car was judged.
+/// The case was submitted, certified, suspended or reinstated after its car was judged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("the case changed while its car was judged: read it again, then repeat the call")]
 pub struct StaleJudgement;
@@ -62,11 +87,7 @@ impl Approval {
 
     /// Fails unless this is the case that was judged, as it was then.
     pub fn ensure_covers(&self, case: &Case) -> Result<(), StaleJudgement> {
-        if self.stamp == CaseStamp::of(case) {
-            Ok(())
-        } else {
-            Err(StaleJudgement)
-        }
+        self.stamp.ensure_matches(case)
     }
 
     /// The vehicle as it was judged; `None` if the registry does not know it.

@@ -5,7 +5,6 @@ use std::sync::OnceLock;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tongguan_certificate::Digest;
-use tongguan_storage::StorageFormat;
 use tongguan_vocabulary::Tenant;
 
 use super::Judge;
@@ -186,11 +185,6 @@ impl EvidenceSet {
 }
 
 impl Judge {
-    /// True if reasons are stored as codes only. Earlier versions would show them without a text.
-    pub(crate) fn stores_reason_codes(&self) -> bool {
-        self.store.format >= StorageFormat::Packed
-    }
-
     /// Returns the decision that follows from the evidence, or `None` if the rules were not evaluated.
     pub(crate) fn build_decision(
         &self,

@@ -413,11 +413,7 @@ impl Judge {
             tenant, purpose, ..
         } = context;
         if purpose == Purpose::Review {
-            let skip_texts = self.stores_reason_codes();
-            return Ok(self
-                .peers
-                .evaluate_case(tenant, facts, case, skip_texts)
-                .await?);
+            return Ok(self.peers.evaluate_case(tenant, facts, case).await?);
         }
 
         let digests: Vec<String> = [CN_EXPORT, case.destination.as_str()]

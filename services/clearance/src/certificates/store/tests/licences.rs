@@ -1,7 +1,7 @@
 //! Tests that a car which left its licence has no part in the licence's declaration, although its line stays in the batch.
 
 use time::macros::date;
-use tongguan_storage::{Database, StorageFormat, transaction};
+use tongguan_storage::{Database, transaction};
 use tongguan_testkit::{noon, on_every_database};
 use uuid::Uuid;
 
@@ -87,7 +87,7 @@ async fn store_case_with_used_certificate(store: &CaseStore, number: u32, batch:
     };
     let tenant = tenant();
     let stored: Result<(), Error> = transaction!(store.db, Error, |tx| {
-        Ok(insert_certificates(tx, StorageFormat::Json, noon(), &[(&tenant, &signed)]).await?)
+        Ok(insert_certificates(tx, noon(), &[(&tenant, &signed)]).await?)
     });
     stored.unwrap();
 }

@@ -65,7 +65,6 @@ pub(super) async fn fetch_page(
     let query = ReadReadinessResultsRequest {
         job: job.to_owned(),
         short: true,
-        unabridged: true,
         cells: true,
         language: context.request.language.code().to_owned(),
         first_row: from as u64,

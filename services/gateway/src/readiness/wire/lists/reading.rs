@@ -210,7 +210,6 @@ pub(crate) fn listing_to_proto(listing: Listing) -> pb::Listing {
     };
     let key = listing.key;
 
-    // A worker of an earlier version does not know `source`. Without VIN and facts, it refuses an unreadable row too.
     if !source.faults.is_empty() {
         return pb::Listing {
             key,
