@@ -149,16 +149,6 @@ pub(crate) struct Columns {
 }
 
 impl Columns {
-    /// True if there are headings outside ASCII, and each of them matches no field.
-    pub(crate) fn knows_no_heading_outside_ascii(&self) -> bool {
-        let is_unknown = |index| self.unknown.iter().any(|(unknown, _)| *unknown == index);
-        let mut outside_ascii = (0..self.written.len())
-            .filter(|index| !self.written[*index].is_ascii())
-            .peekable();
-
-        outside_ascii.peek().is_some() && outside_ascii.all(is_unknown)
-    }
-
     /// The columns of a table whose line of headings is this record.
     pub(crate) fn from_headings(lookup: ColumnLookup, record: &Record) -> Self {
         Self::from_headings_with(record, |index, text| lookup.find_column(index, text))

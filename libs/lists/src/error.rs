@@ -57,6 +57,12 @@ pub enum ListError {
         /// The first such line.
         line: u64,
     },
+    /// A text whose encoding is probably not the one that was guessed.
+    #[error("{}", text!(Language::English, "lists-refused-guess", name = *guess))]
+    UncertainEncoding {
+        /// The name of that encoding.
+        guess: &'static str,
+    },
     /// A file of another format.
     #[error("this is {kind}: open it in a spreadsheet and save it as .xlsx")]
     Foreign {
@@ -100,23 +106,13 @@ pub enum ListError {
         found: Vec<String>,
     },
     /// No line with a known heading.
-    #[error("{}", describe_missing_headings(*language, found) + &describe_proposals(*language, proposals))]
+    #[error("{}", describe_missing_headings(*language, found) + &advise_on_encoding(*language, *guessed_encoding) + &describe_proposals(*language, proposals))]
     NoHeadings {
         /// The file's language.
         language: Language,
+        /// The name of the code page, if the reader had to guess it.
+        guessed_encoding: Option<&'static str>,
         /// The cells of the first line.
-        found: Vec<String>,
-        /// Settings that would name the columns.
-        proposals: Vec<ProposedSetting>,
-    },
-    /// Headings that are not recognised in the encoding that was guessed.
-    #[error("{}", text!(*language, "lists-refused-garbled", name = *encoding, cells = found.join(", ")) + &describe_proposals(*language, proposals))]
-    Garbled {
-        /// The caller's language.
-        language: Language,
-        /// Name of the encoding.
-        encoding: &'static str,
-        /// The headings as they read in it.
         found: Vec<String>,
         /// Settings that would name the columns.
         proposals: Vec<ProposedSetting>,
@@ -164,6 +160,9 @@ impl ListError {
             Self::Empty => text!(language, "lists-refused-empty").to_owned(),
             Self::Foreign { .. } => text!(language, "lists-refused-foreign").to_owned(),
             Self::Workbook { .. } => text!(language, "lists-refused-workbook").to_owned(),
+            Self::UncertainEncoding { guess } => {
+                text!(language, "lists-refused-guess", name = *guess)
+            }
             Self::Mixed { line } => text!(language, "lists-refused-encoding", line = *line),
             Self::Large { .. } | Self::Long | Self::Wide => text!(
                 language,
@@ -179,9 +178,9 @@ impl ListError {
     /// Settings with which the file may be read.
     pub fn proposals(&self) -> Vec<ProposedSetting> {
         match self {
-            Self::Headings { proposals, .. }
-            | Self::NoHeadings { proposals, .. }
-            | Self::Garbled { proposals, .. } => proposals.clone(),
+            Self::Headings { proposals, .. } | Self::NoHeadings { proposals, .. } => {
+                proposals.clone()
+            }
             Self::TwoColumns {
                 language, second, ..
             } => vec![ProposedSetting::ignore_column(second, *language)],
@@ -210,6 +209,11 @@ fn describe_unreadable_xml(language: Language, line: u64, cause: &str) -> String
 fn describe_missing_headings(language: Language, first_row: &[String]) -> String {
     let cells = first_row.join(", ");
     text!(language, "lists-refused-no-headings", cells = cells)
+}
+
+fn advise_on_encoding(language: Language, guessed_encoding: Option<&str>) -> String {
+    guessed_encoding
+        .map_or_default(|name| format!("; {}", text!(language, "lists-refused-guess", name = name)))
 }
 
 fn describe_missing_column(

@@ -167,9 +167,10 @@ impl KeySetRefresher {
             url: tongguan_rpc::redact_address(&config.keys_url),
         };
         let url: reqwest::Url = config.keys_url.parse().map_err(|_| invalid_address())?;
+        // A name could resolve to another machine, which would then choose the keys.
         let is_loopback = url
             .host_str()
-            .is_some_and(tongguan_vocabulary::is_loopback_host);
+            .is_some_and(|host| host != "localhost" && tongguan_vocabulary::is_loopback_host(host));
         if url.scheme() != "https" && !(url.scheme() == "http" && is_loopback) {
             return Err(invalid_address());
         }

@@ -10,9 +10,9 @@ pub use encoding_rs::{Encoding, UTF_8};
 pub enum Charset {
     /// The sender or the format states it.
     Stated(&'static Encoding),
-    /// The text was probably written in China.
+    /// A Chinese system wrote the text. With this hint, the detector takes some Russian texts for GBK.
     FromChina,
-    /// Nothing. This also serves Russian users: with Russia as its hint, the detector takes no file for GBK.
+    /// Nothing.
     Unknown,
 }
 

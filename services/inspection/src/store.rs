@@ -121,6 +121,8 @@ fn push_comparable_tenants_condition<'t, D>(
     D: sqlx::Database,
     &'t str: Encode<'t, D> + Type<D>,
 {
+    const NO_SANDBOX: &str = "not like 'sandbox-%'";
+
     let push_asking = |query: &mut QueryBuilder<D>| {
         match asking {
             AskingTenant::Bound(tenant) => query.push_bind(tenant.as_str()),
@@ -130,12 +132,9 @@ fn push_comparable_tenants_condition<'t, D>(
 
     query.push(format!("({table}.tenant_id = "));
     push_asking(query);
-    query.push(format!(
-        " or {table}.{} and ",
-        inspections::OUTSIDE_SANDBOXES
-    ));
+    query.push(format!(" or {table}.tenant_id {NO_SANDBOX} and "));
     push_asking(query);
-    query.push(" not like 'sandbox-%')");
+    query.push(format!(" {NO_SANDBOX})"));
 }
 
 /// Appends an event to the outbox, in the transaction of the change.

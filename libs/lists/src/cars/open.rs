@@ -7,11 +7,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 use tongguan_language::text;
-use tongguan_text::{Charset, UTF_8};
+use tongguan_text::UTF_8;
 
-use self::headings::{
-    HeadingsAndFirstRows, abbreviate_headings, best_heading_score, read_first_records,
-};
+use self::headings::{HeadingsAndFirstRows, best_heading_score, read_first_records};
 use self::workbooks::open_workbook;
 use crate::cars::list::{CarRecords, List};
 use crate::cars::outside_text::OutsideText;
@@ -20,7 +18,6 @@ use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
 use crate::columns::{ColumnLookup, TableOrigin, dealer_lines, dealer_text};
 use crate::error::ListError;
-use crate::formats::encoding::charset_for_user;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::{ListSource, TextStatistics, Upload};
 use crate::formats::record_reader::RecordReader;
@@ -108,11 +105,7 @@ fn open_any_format(input: &ListSource, lookup: ColumnLookup) -> Result<List, Lis
 
 /// Opens a text file as a feed in JSON or XML or, failing that, as CSV with the delimiter that fits best.
 fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError> {
-    let options = lookup.options;
-    let charset = options
-        .encoding
-        .map_or(charset_for_user(options.language), Charset::Stated);
-    let statistics = input.survey_text(charset)?;
+    let statistics = input.survey_text(lookup.options.encoding)?;
     if let Some(feed) = Feed::open(input, statistics, lookup)? {
         return open_feed(feed, statistics, lookup);
     }
@@ -130,11 +123,8 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
         head = read_first_records(&mut records)?;
     }
 
-    let mut start = HeadingsAndFirstRows::find_headings(lookup, head, &mut notes);
-    if statistics.is_guessed {
-        start = refuse_garbled_headings(start, statistics, &notes);
-    }
-    let start = start?;
+    let start = HeadingsAndFirstRows::find_headings(lookup, head, &mut notes)
+        .map_err(|error| name_guessed_encoding(error, statistics))?;
     note_encoding(&mut notes, statistics);
 
     start.into_list(
@@ -146,29 +136,15 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
     )
 }
 
-/// A guessed code page must give a known heading outside ASCII, if there is such a heading. Otherwise a wrong guess would
-/// leave only the column `VIN`, and the cars would get answers without their remarks.
-fn refuse_garbled_headings(
-    start: Result<HeadingsAndFirstRows, ListError>,
-    statistics: TextStatistics,
-    notes: &ListNotes,
-) -> Result<HeadingsAndFirstRows, ListError> {
-    let (found, proposals) = match start {
-        Ok(start) if start.columns.knows_no_heading_outside_ascii() => {
-            (abbreviate_headings(&start.columns), Vec::new())
-        }
-        Err(ListError::NoHeadings {
-            found, proposals, ..
-        }) => (found, proposals),
-        other => return other,
-    };
-
-    Err(ListError::Garbled {
-        language: notes.language,
-        encoding: statistics.encoding.name(),
-        found,
-        proposals,
-    })
+/// If no heading is known, a wrong guess of the encoding may be the cause.
+fn name_guessed_encoding(mut error: ListError, statistics: TextStatistics) -> ListError {
+    if let ListError::NoHeadings {
+        guessed_encoding, ..
+    } = &mut error
+    {
+        *guessed_encoding = statistics.is_guessed.then(|| statistics.encoding.name());
+    }
+    error
 }
 
 fn note_encoding(notes: &mut ListNotes, statistics: TextStatistics) {
@@ -290,5 +266,5 @@ fn check_record_count(input: &ListSource, statistics: TextStatistics) -> Result<
 
 /// Reads a text file in any encoding that lists may have.
 pub fn read_text(path: &Path) -> Result<String, ListError> {
-    ListSource::Path(path.to_owned()).read_text(Charset::Unknown)
+    ListSource::Path(path.to_owned()).read_text()
 }

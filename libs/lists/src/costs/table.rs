@@ -6,7 +6,6 @@ use tongguan_language::{Language, text};
 use super::faults::{CostSheetError, Faults, SheetCell};
 use super::words::{COLUMNS, Column, STAGES};
 use crate::error::ListError;
-use crate::formats::encoding::charset_for_user;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::ListSource;
 use crate::formats::record_reader::RecordReader;
@@ -36,7 +35,7 @@ pub(super) fn cost_sheet_to_text(
     let input = ListSource::Bytes(file.into());
     let format = FileFormat::detect(file)?;
     if format == FileFormat::Text {
-        return Ok(input.read_text(charset_for_user(Some(language)))?);
+        return Ok(input.read_text()?);
     }
     if workbook::unpacks_to_more_than(&input, MAX_UNPACKED_BYTES) {
         return Err(too_large_error(language));

@@ -1,7 +1,7 @@
 //! The encoding of a list that is saved as text.
 
+use encoding_rs::{GBK, WINDOWS_1251};
 use quick_xml::events::Event;
-use tongguan_language::Language;
 use tongguan_text::{Charset, Encoding, UTF_8, choose_encoding};
 
 use crate::error::ListError;
@@ -14,19 +14,23 @@ pub(crate) struct ListEncoding {
 }
 
 impl ListEncoding {
-    /// Fails for UTF-8 with some bytes in another encoding.
-    pub(crate) fn of(bytes: &[u8], charset: Charset) -> Result<Self, ListError> {
-        let charset = match charset {
-            Charset::Stated(_) => charset,
-            // An editor that saves a feed as UTF-8 leaves its declaration as it was.
-            _ => find_declared_code_page(bytes)
-                .filter(|_| str::from_utf8(bytes).is_err())
-                .map_or(charset, Charset::Stated),
-        };
-        let encoding = choose_encoding(bytes, charset);
-        let is_guessed = encoding != UTF_8
-            && !matches!(charset, Charset::Stated(_))
-            && Encoding::for_bom(bytes).is_none();
+    /// Fails for UTF-8 with some bytes in another encoding, and for an unlikely guess.
+    ///
+    /// The user's language is no hint: exporters and their partners send each other lists.
+    pub(crate) fn of(bytes: &[u8], stated: Option<&'static Encoding>) -> Result<Self, ListError> {
+        // A feed's declaration, or a script's option, stays when the file is saved again as UTF-8.
+        let stated = stated
+            .or_else(|| find_declared_code_page(bytes))
+            .filter(|stated| !stated.is_ascii_compatible() || str::from_utf8(bytes).is_err());
+        let encoding = choose_encoding(bytes, stated.map_or(Charset::Unknown, Charset::Stated));
+        let is_guessed =
+            encoding != UTF_8 && stated.is_none() && Encoding::for_bom(bytes).is_none();
+
+        // UTF-16 without its mark would pass for a text with a zero after each Latin letter.
+        let mut first_line = bytes.iter().take_while(|byte| **byte != b'\n');
+        if encoding.is_ascii_compatible() && first_line.any(|byte| *byte == 0) {
+            return Err(ListError::UncertainEncoding { guess: "UTF-16" });
+        }
 
         // The detector takes such a file for a code page, which would garble all other rows.
         if (encoding == UTF_8 || is_guessed && is_mostly_utf8(bytes))
@@ -36,18 +40,14 @@ impl ListEncoding {
             let line = valid_part.count() as u64;
             return Err(ListError::Mixed { line });
         }
+        if is_guessed && is_unlikely_guess(encoding, bytes) {
+            let guess = encoding.name();
+            return Err(ListError::UncertainEncoding { guess });
+        }
         Ok(Self {
             encoding,
             is_guessed,
         })
-    }
-}
-
-/// What the language of a user says about the encoding of the user's files.
-pub(crate) fn charset_for_user(language: Option<Language>) -> Charset {
-    match language {
-        Some(Language::Chinese) => Charset::FromChina,
-        _ => Charset::Unknown,
     }
 }
 
@@ -65,6 +65,18 @@ fn find_declared_code_page(bytes: &[u8]) -> Option<&'static Encoding> {
         .filter(|encoding| *encoding != UTF_8 && encoding.is_ascii_compatible())
 }
 
+/// True if whole words stand in a code page that is not the usual one of China or Russia. The detector takes some
+/// lists for Korean, Big5 or KOI8, and their cars would get answers without their remarks.
+fn is_unlikely_guess(encoding: &'static Encoding, bytes: &[u8]) -> bool {
+    const MIN_BYTES_OF_WORD: usize = 3;
+
+    let has_word_outside_ascii = || {
+        let mut words = bytes.split(u8::is_ascii);
+        words.any(|word| word.len() >= MIN_BYTES_OF_WORD)
+    };
+    ![GBK, WINDOWS_1251].contains(&encoding) && has_word_outside_ascii()
+}
+
 /// A text in a code page looks like UTF-8 only here and there.
 fn is_mostly_utf8(bytes: &[u8]) -> bool {
     let mut valid = 0;
@@ -79,7 +91,7 @@ fn is_mostly_utf8(bytes: &[u8]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use encoding_rs::WINDOWS_1251;
+    use encoding_rs::{UTF_16LE, WINDOWS_1252};
 
     use super::*;
 
@@ -88,10 +100,47 @@ mod tests {
         for beginning in ["vin,brand\nx,大众牌\n", "\u{feff}vin,brand\nx,VW\n"] {
             let text = [beginning.as_bytes(), b"y,Citro\xebn\n"].concat();
 
-            let refused = ListEncoding::of(&text, Charset::Unknown);
+            let refused = ListEncoding::of(&text, None);
 
             assert!(matches!(refused, Err(ListError::Mixed { line: 3 })));
         }
+    }
+
+    #[test]
+    fn short_list_is_read_in_its_code_page_or_refused() {
+        let read = |encoding: &'static Encoding, remark: &str, stated| {
+            let text = format!("vin;brand;note\nLSVTGE018N0001030;Haval;{remark}\n");
+            ListEncoding::of(&encoding.encode(&text).0, stated).map(|found| found.encoding)
+        };
+
+        for (encoding, remark) in [
+            (GBK, "泡水已修复"),
+            (WINDOWS_1251, "угнана"),
+            (WINDOWS_1252, "Citroën"),
+        ] {
+            assert_eq!(read(encoding, remark, None).unwrap(), encoding);
+        }
+        let taken_for_koi8 = |stated| read(WINDOWS_1251, "после ДТП", stated);
+        assert!(matches!(
+            taken_for_koi8(None),
+            Err(ListError::UncertainEncoding { .. })
+        ));
+        assert_eq!(taken_for_koi8(Some(WINDOWS_1251)).unwrap(), WINDOWS_1251);
+    }
+
+    #[test]
+    fn utf_16_without_a_mark_must_be_stated() {
+        let text = "vin,remarks\nLSVTGE018N0001030,stolen\n";
+        let bytes: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+
+        let guessed = ListEncoding::of(&bytes, None);
+        let stated = ListEncoding::of(&bytes, Some(UTF_16LE));
+
+        assert!(matches!(
+            guessed,
+            Err(ListError::UncertainEncoding { guess: "UTF-16" })
+        ));
+        assert_eq!(stated.unwrap().encoding, UTF_16LE);
     }
 
     #[test]
@@ -99,7 +148,7 @@ mod tests {
         let text = r#"<?xml version="1.0" encoding="windows-1251"?><car>Лада</car>"#;
 
         for encoding in [WINDOWS_1251, UTF_8] {
-            let found = ListEncoding::of(&encoding.encode(text).0, Charset::FromChina).unwrap();
+            let found = ListEncoding::of(&encoding.encode(text).0, None).unwrap();
 
             assert_eq!((found.encoding, found.is_guessed), (encoding, false));
         }

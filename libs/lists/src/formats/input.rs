@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use encoding_rs_io::{DecodeReaderBytes, DecodeReaderBytesBuilder};
-use tongguan_text::{Charset, Encoding};
+use tongguan_text::Encoding;
 
 use crate::error::ListError;
 use crate::formats::encoding::ListEncoding;
@@ -124,9 +124,9 @@ impl ListSource {
     }
 
     /// The whole text, in whichever encoding it is saved.
-    pub(crate) fn read_text(&self, charset: Charset) -> Result<String, ListError> {
+    pub(crate) fn read_text(&self) -> Result<String, ListError> {
         self.check_size()?;
-        self.decode_all(ListEncoding::of(&self.read_bytes()?, charset)?.encoding)
+        self.decode_all(ListEncoding::of(&self.read_bytes()?, None)?.encoding)
     }
 
     /// The whole text in a known encoding.
@@ -149,12 +149,15 @@ impl ListSource {
     }
 
     /// Finds the encoding of a text, and counts its lines.
-    pub(crate) fn survey_text(&self, charset: Charset) -> Result<TextStatistics, ListError> {
+    pub(crate) fn survey_text(
+        &self,
+        stated: Option<&'static Encoding>,
+    ) -> Result<TextStatistics, ListError> {
         let bytes = self.read_bytes()?;
         let ListEncoding {
             encoding,
             is_guessed,
-        } = ListEncoding::of(&bytes, charset)?;
+        } = ListEncoding::of(&bytes, stated)?;
         let lines = bytes.split(|byte| matches!(byte, b'\n' | b'\r'));
 
         Ok(TextStatistics {

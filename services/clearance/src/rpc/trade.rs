@@ -445,7 +445,11 @@ impl ExportTrade for TradeHandlers {
             .service
             .group_cars_into_batches(&caller, &request.request_id, ids)
             .await?;
-        let formed = cars::encode_created_batches(formed, &self.service.clock);
+        let mut formed = cars::encode_created_batches(formed, &self.service.clock);
+        // A car that failed the first time may have been added to such a batch since.
+        formed
+            .batches
+            .retain(|batch| !open.earlier_batch_ids().contains(&batch.batch_id));
         let results = open.finish(formed.results, &formed.batches).await?;
         batches.extend(formed.batches);
         Ok(Response::new(pb::FormLicenceBatchesResponse {

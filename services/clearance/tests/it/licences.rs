@@ -17,6 +17,7 @@ use crate::test_env::{
 
 on_every_database! { tongguan_clearance::migrations();
     batch_error_lists_every_problem,
+    repeated_forming_names_its_batch_once_after_a_late_car_was_added,
     licence_schedule_has_registration_and_transfer_dates,
     licence_schedule_names_the_after_sales_letter_of_its_own_manufacturer_only,
     quantity_dates_and_number_of_a_licence_are_checked,
@@ -89,6 +90,39 @@ async fn batch_error_lists_every_problem(db: Database) {
             "{part}: {problems:?}"
         );
     }
+}
+
+async fn repeated_forming_names_its_batch_once_after_a_late_car_was_added(db: Database) {
+    let env = TestEnv::with_database(db).await;
+    let late = env.prepared_case().await;
+    let ready = env.file_case(OTHER, filing::documents_of(OTHER)).await;
+    env.wait_for_state(&ready, pb::CaseState::Ready).await;
+    let form = async || {
+        let request = pb::FormLicenceBatchesRequest {
+            request_id: "form".into(),
+            case_ids: vec![ready.clone(), late.clone()],
+        };
+        let mut trade = env.trade.clone();
+        let formed = trade.form_licence_batches(env.request_as(EXPORTER, request));
+        formed.await.unwrap().into_inner().batches
+    };
+    let add = pb::AddToLicenceBatchRequest {
+        batch_id: form().await.remove(0).batch_id,
+        case_ids: vec![late.clone()],
+        ..Default::default()
+    };
+    env.submit_case(&late).await;
+    env.wait_for_state(&late, pb::CaseState::Ready).await;
+    let mut client = env.client.clone();
+    client
+        .add_to_licence_batch(env.request_as(EXPORTER, add))
+        .await
+        .unwrap();
+
+    let repeated = form().await;
+
+    let sizes: Vec<usize> = repeated.iter().map(|batch| batch.schedule.len()).collect();
+    assert_eq!(sizes, [2]);
 }
 
 async fn licence_schedule_has_registration_and_transfer_dates(db: Database) {

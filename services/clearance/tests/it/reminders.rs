@@ -165,6 +165,23 @@ async fn a_deregistration_is_dated_between_the_exit_and_today(db: Database) {
     assert_eq!(env.get_case(&case_id).await.state(), pb::CaseState::Exited);
     let closed = env.deregister(&case_id, date(2026, 3, 15)).await.unwrap();
     assert_eq!(closed.state(), pb::CaseState::Deregistered);
+
+    // A repetition succeeds, but another number is not dropped in silence.
+    env.deregister(&case_id, date(2026, 3, 15)).await.unwrap();
+    let other_number = pb::BatchReportDeregistrationsRequest {
+        document: "注销 000002".into(),
+        ..crate::test_env::deregistration_request(&case_id, date(2026, 3, 15))
+    };
+    let mut trade = env.trade.clone();
+    let reported = trade.batch_report_deregistrations(env.request_as(EXPORTER, other_number));
+    let problem = reported
+        .await
+        .unwrap()
+        .into_inner()
+        .results
+        .remove(0)
+        .problem;
+    assert_eq!(Code::from(problem.unwrap().code), Code::FailedPrecondition);
 }
 
 async fn deregistration_without_a_recorded_exit_counts_from_the_use(db: Database) {

@@ -30,7 +30,7 @@ pub(crate) fn encode_inspection_columns(
     )
 }
 
-/// Decodes an inspection from the compact with its details only if they are asked for.
+/// Decodes an inspection from the compact format, with its details only if they are asked for.
 pub(super) fn decode_compressed_inspection(
     packed: &[u8],
     detail_level: DetailLevel,

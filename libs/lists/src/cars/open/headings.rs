@@ -93,6 +93,7 @@ impl HeadingsAndFirstRows {
                     Err(UnrecognisedHeading::Unknown)
                 });
             return Err(ListError::NoHeadings {
+                guessed_encoding: None,
                 language: notes.language,
                 found: abbreviate_headings(&columns),
                 proposals: numbered.propose_fields(&first_records, notes.language),
@@ -312,7 +313,7 @@ fn is_list_without_headings(lookup: ColumnLookup, numbered: &Record, records: &[
 }
 
 /// The beginnings of the first headings, for a message.
-pub(super) fn abbreviate_headings(columns: &Columns) -> Vec<String> {
+fn abbreviate_headings(columns: &Columns) -> Vec<String> {
     const MAX_HEADINGS: usize = 20;
     const MAX_CHARS: usize = 40;
 
@@ -344,6 +345,7 @@ fn require_needed_columns(
 
     if columns.heading_line_score() == 0 && !columns.values_name_cars(car_records) {
         return Err(ListError::NoHeadings {
+            guessed_encoding: None,
             language,
             found: abbreviate_headings(columns),
             proposals: columns.propose_fields(car_records, language),

@@ -133,6 +133,7 @@ impl Certificates {
         document: &str,
     ) -> Result<Case, Error> {
         let context = self.callers.change_context(caller);
+        // It needs no key: the caller skips a car that is deregistered on this day.
         let idempotency =
             self.callers
                 .idempotent_request(caller, "BatchReportDeregistrations", "", &());

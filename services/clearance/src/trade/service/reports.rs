@@ -298,7 +298,7 @@ impl Trade {
         Ok(())
     }
 
-    /// Records that these exported cars were deregistered in China, and returns one result per car. Reporting the same date again
+    /// Records that these exported cars were deregistered in China, and returns one result per car. Reporting the same again
     /// succeeds and changes nothing.
     pub(crate) async fn report_deregistrations(
         &self,
@@ -312,10 +312,16 @@ impl Trade {
         } = report;
         let cars = self.read_requested_cars(caller, &ids).await?;
 
+        // A deregistration that came from the registry has no number.
+        let is_recorded = |case: &Case| {
+            case.deregistered == Some(date)
+                && ["", document.as_str()].contains(&case.deregistration_document.as_str())
+        };
+
         let mut results = Vec::with_capacity(ids.len());
         for id in ids {
             let outcome = match cars.get_as_exporter(id) {
-                Ok(car) if car.case.deregistered == Some(date) => Ok(()),
+                Ok(car) if is_recorded(&car.case) => Ok(()),
                 Ok(_) => self
                     .certificates
                     .record_deregistration(caller, id, date, &document)
@@ -338,9 +344,12 @@ fn ensure_can_join_batch(car: &Car) -> Result<&Car, Error> {
             vin_ending,
             format!("case {id} is {}, not READY", case.state),
         ),
-        _ if case.trip.commodity_code.is_empty() => {
-            FieldFault::car_not_ready(vin_ending, format!("case {id} has no commodity code"))
-        }
+        _ if case.trip.commodity_code.is_empty() => FieldFault::car_not_ready(
+            vin_ending,
+            format!(
+                "case {id} has no commodity code: set it with BatchUpdateCars, and submit the car again"
+            ),
+        ),
         Some(batch) => {
             FieldFault::car_in_batch(vin_ending, format!("case {id} is in batch {batch}"))
         }
