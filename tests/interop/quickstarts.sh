@@ -95,7 +95,7 @@ check_python() ( # mypy reads the installed package, as it does for a user
 )
 
 check_scripts() { # the recorder of the release's databases, the scaling benchmark and the archives' script, by the client's rules
-    local scripts=(tests/released/*.py tests/scaling/*.py deploy/archives/*.py) ruff=(--no-cache --config "$CLIENTS/python/pyproject.toml")
+    local scripts=(tests/statements.py tests/released/*.py tests/scaling/*.py deploy/archives/*.py) ruff=(--no-cache --config "$CLIENTS/python/pyproject.toml")
     "$tools/bin/ruff" check "${ruff[@]}" "${scripts[@]}" && "$tools/bin/ruff" format --check "${ruff[@]}" "${scripts[@]}" &&
         "$tools/bin/ruff" check "${ruff[@]}" --ignore ANN tests/archives &&
         MYPYPATH=tests/outside "$tools/bin/mypy" --strict --follow-imports=silent --cache-dir "$work/mypy" "${scripts[@]}"

@@ -567,6 +567,14 @@ async fn company_code_is_corrected_only_by_an_administrator_of_the_whole_tenant(
         .post(&boss.session, "/v1/company:save", company)
         .await
         .unwrap();
+    let contract = json!({ "contract": {
+        "number": "HT-1", "date": { "year": 2026, "month": 2, "day": 5 }, "destination": "KZ", "currency": "USD",
+        "buyer": { "name": "Alatau Motors LLP", "kind": "company" },
+    } });
+    installation
+        .post(&boss.session, "/v1/contracts", contract)
+        .await
+        .unwrap();
     let invitation = installation
         .invite(&clerk.session, json!({ "roles": ["inspection_body"] }))
         .await;
@@ -599,6 +607,8 @@ async fn company_code_is_corrected_only_by_an_administrator_of_the_whole_tenant(
         .await
         .unwrap();
     assert_eq!(company["code"], RIGHT_CODE);
+    let contracts = installation.get(&clerk.session, "/v1/contracts").await;
+    assert_eq!(contracts.unwrap()["contracts"][0]["number"], "HT-1");
     let bodies = installation
         .get(&boss.session, "/v1/inspectionBodies")
         .await

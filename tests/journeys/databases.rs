@@ -11,7 +11,21 @@ pub(crate) enum Engine {
     Postgres,
 }
 
+tokio::task_local! {
+    static ENGINE: Engine;
+}
+
+/// Runs a journey whose `Platform` stores its data in this engine.
+pub(crate) async fn on_platform(engine: Engine, journey: impl AsyncFnOnce()) {
+    Box::pin(ENGINE.scope(engine, journey())).await;
+}
+
 impl Engine {
+    /// SQLite, unless [`on_platform`] runs the journey.
+    pub(crate) fn of_platform() -> Self {
+        ENGINE.try_get().unwrap_or(Self::Sqlite)
+    }
+
     /// Gives each service of these settings an empty database of this engine.
     pub(crate) async fn configure(self, settings: &mut Settings) {
         if self == Self::Postgres {

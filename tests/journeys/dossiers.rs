@@ -92,19 +92,6 @@ async fn long_run_every_dossier_reaches_its_expected_state_over_sockets_on_sqlit
     folder.remove();
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
-async fn every_dossier_reaches_its_expected_state_over_sockets_on_postgres() {
-    let folder = TempFolder::fresh();
-    let dossiers = sample_dossiers();
-    check_dossiers_over_sockets(
-        SplitSuite::start(&folder.0, &dossiers, async |_| postgres_url().await).await,
-        &dossiers,
-    )
-    .await;
-    folder.remove();
-}
-
 /// Runs each dossier, checks its outcome, and returns the outcomes in order.
 async fn check_dossiers_in_process(env: &DemoEnv, dossiers: &[Dossier]) -> Vec<Outcome> {
     let mut failures = Vec::new();

@@ -175,6 +175,7 @@ pub(crate) struct Platform {
     server: TestServer,
     client: Client,
     folder: TempFolder,
+    clearance_database: tongguan_storage::Config,
 }
 
 impl Platform {
@@ -190,6 +191,10 @@ impl Platform {
         let folder = TempFolder::fresh();
         let mut settings = Settings::in_folder(&folder.0);
         configure(&mut settings);
+        crate::databases::Engine::of_platform()
+            .configure(&mut settings)
+            .await;
+        let clearance_database = settings.database(tongguan::Role::Clearance);
         let is_real_issuer = !settings.clearance.service.simulated;
         let server = Box::pin(TestServer::start(settings, &[to_dossier(&car)])).await;
 
@@ -201,6 +206,7 @@ impl Platform {
             server: server.unwrap(),
             client: Client::new(),
             folder,
+            clearance_database,
         };
         platform.case_id = platform.run(EXPORTER.tenant, &platform.car).await;
         platform.inspection =
@@ -252,8 +258,9 @@ impl Platform {
     }
 
     pub(crate) async fn change_clearance_database(&self, statements: &[&'static str]) {
-        let database = Settings::in_folder(&self.folder.0).database(tongguan::Role::Clearance);
-        let database = tongguan_storage::connect(&database).await.unwrap();
+        let database = tongguan_storage::connect(&self.clearance_database)
+            .await
+            .unwrap();
         for sql in statements {
             let changed = tongguan_storage::execute!(&database, |pool| {
                 tongguan_storage::sqlx::query(*sql).execute(pool)

@@ -42,7 +42,7 @@ mod yard;
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use tongguan::Settings;
+use tongguan::{Installation as _, Settings};
 use tongguan_access::Role;
 
 use crate::databases::Engine;
@@ -336,6 +336,9 @@ async fn read_as_buyer(office: &Office, link: &Value) -> Value {
 }
 
 async fn buyer_link_opens_until_it_expires_or_is_withdrawn(settings: Settings) {
+    const FORGET_BUYERS: &str = "update buyer_links set buyer = ''";
+    const FORGET_AGAIN: &str = "update buyer_links set buyer = '' where buyer <> ''";
+    let database = settings.database(tongguan::Role::Clearance);
     let office = Office::open(settings).await;
     let id = office.prepare_electric_car().await;
     let batch = office.submit_and_batch(&id).await;
@@ -346,8 +349,20 @@ async fn buyer_link_opens_until_it_expires_or_is_withdrawn(settings: Settings) {
         .post(&path, json!({ "language": "ru", "validDays": 1 }))
         .await;
     let long = office.post(&path, json!({ "withoutCharges": true })).await;
+    let database = tongguan_storage::connect(&database).await.unwrap();
+    let count_changed = async |sql: &'static str| {
+        tongguan_storage::execute!(&database, |pool| tongguan_storage::sqlx::query(sql)
+            .execute(pool))
+        .unwrap()
+    };
+    count_changed(FORGET_BUYERS).await;
 
     let view = read_as_buyer(&office, &short).await;
+    assert_eq!(
+        count_changed(FORGET_AGAIN).await,
+        1,
+        "a link without a buyer gets the first one"
+    );
     assert_eq!(view["language"], "ru");
     assert_eq!(view["stage"], "STAGE_LICENSED");
     assert_eq!(view["inspection"]["verdict"], "PASSED");

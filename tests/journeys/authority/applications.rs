@@ -9,6 +9,10 @@ use crate::platform::{
     refusal_of, text, today,
 };
 
+on_both_databases! { crate::databases::on_platform;
+    officer_bars_lifts_and_revokes_from_the_page_of_a_car,
+}
+
 fn batch_path(batch: &LicenceBatch, verb: &str) -> String {
     format!("/v1/licenceBatches/{}{verb}", batch.batch_id)
 }
@@ -188,7 +192,6 @@ async fn one_licence_number_for_two_exporters_takes_two_officers() {
     platform.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn officer_bars_lifts_and_revokes_from_the_page_of_a_car() {
     let platform = start_platform().await;
     let officer = platform.sign_in(AUTHORITY).await;

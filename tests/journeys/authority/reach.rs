@@ -1,40 +1,17 @@
 //! An authority reads every exporter, and each exporter alone learns of it.
 
 use serde_json::{Value, json};
-use tongguan::Settings;
 use tongguan_access::Role;
-use tongguan_testkit::databases::postgres_url;
 
 use super::{RIVAL, pluck, start_platform};
-use crate::dossiers::TempFolder;
-use crate::platform::{
-    AUTHORITY, EXPORTER, INSPECTOR, Platform, SCAN, TO_KAZAKHSTAN, person, refusal_of, sample_car,
-    text,
-};
-use crate::split_suite::set_all_databases;
+use crate::platform::{AUTHORITY, EXPORTER, INSPECTOR, SCAN, person, refusal_of, sample_car, text};
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+on_both_databases! { crate::databases::on_platform;
+    authority_lists_every_tenant_without_drafts_and_sandboxes,
+}
+
 async fn authority_lists_every_tenant_without_drafts_and_sandboxes() {
-    check_lists_across_tenants(start_platform().await).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
-async fn authority_lists_every_tenant_on_postgres() {
-    let folder = TempFolder::fresh();
-    let mut on_postgres = Settings::in_folder(&folder.0);
-    set_all_databases(&mut on_postgres, async |_| postgres_url().await).await;
-
-    let platform = Platform::with_car_and_settings(sample_car(TO_KAZAKHSTAN), |settings| {
-        *settings = on_postgres;
-    })
-    .await;
-
-    check_lists_across_tenants(platform).await;
-    folder.remove();
-}
-
-async fn check_lists_across_tenants(platform: Platform) {
+    let platform = start_platform().await;
     let referred = platform.run("north", &sample_car("51")).await;
     platform.run("sandbox-north", &sample_car("51")).await;
     let draft = json!({ "vin": "LSVAU2A37N2100005", "destination": "KZ", "exporter": platform.car["exporter"] });

@@ -9,6 +9,10 @@ use crate::platform::{
     sample_car, text, today,
 };
 
+on_both_databases! { crate::databases::on_platform;
+    document_needs_a_file_that_somebody_has_seen,
+}
+
 /// The boxes of a HEIC photograph of 512 by 512 pixels.
 const HEIC: &[u8] = b"\0\0\0\x18ftypheic\0\0\0\0mif1heic\0\0\0\x28meta\0\0\0\0\0\0\0\x1ciprp\
     \0\0\0\x14ispe\0\0\0\0\0\0\x02\0\0\0\x02\0\0\0\0\x0emdatpixels";
@@ -78,7 +82,6 @@ async fn what_the_exporter_states_or_leaves_unclear_holds_the_car() {
     platform.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn document_needs_a_file_that_somebody_has_seen() {
     let platform = start_platform(|settings| settings.clearance.service.simulated = false).await;
 

@@ -6,18 +6,18 @@ use rand::SeedableRng;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use serde_json::{Value, json};
-use tongguan::Settings;
-use tongguan_testkit::databases::postgres_url;
 use tongguan_testkit::read_number;
 
 use super::car::{Car, READY, list_objections, start_platform};
 use super::reopening::Reopening;
-use crate::dossiers::TempFolder;
 use crate::platform::{
     AUTHORITY, CUSTOMS, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, list_findings, permission,
     text,
 };
-use crate::split_suite::set_all_databases;
+
+on_both_databases! { crate::databases::on_platform;
+    each_observation_follows_its_car,
+}
 
 /// The methods that these rounds play.
 pub(super) const METHODS: &[&str] = &[
@@ -270,20 +270,8 @@ async fn play_sample(platform: Platform) {
     platform.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_observation_follows_its_car() {
     play_sample(start_platform(|_| {}).await).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
-async fn each_observation_follows_its_car_on_postgres() {
-    let folder = TempFolder::fresh();
-    let mut on_postgres = Settings::in_folder(&folder.0);
-    set_all_databases(&mut on_postgres, async |_| postgres_url().await).await;
-
-    play_sample(start_platform(|settings| *settings = on_postgres).await).await;
-    folder.remove();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -11,6 +11,10 @@ use crate::platform::{
     AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, refusal_of, sample_car,
 };
 
+on_both_databases! { crate::databases::on_platform;
+    permission_after_a_settlement_ends_with_its_reopening,
+}
+
 const WENT_BACK: &str = "CHECK-ODOMETER-WENT-BACK";
 const TOO_FAST: &str = "CHECK-ODOMETER-ROSE-TOO-FAST";
 const HIGH_KM: u32 = 523_000;
@@ -354,7 +358,6 @@ async fn reopening_under_a_mistyped_vin_suspends_the_certificate_of_the_right_on
     platform.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn permission_after_a_settlement_ends_with_its_reopening() {
     let platform = start_platform(|_| {}).await;
     let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;

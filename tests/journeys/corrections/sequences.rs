@@ -1,21 +1,21 @@
 //! Single sequences: what holds the car, what officers and buyers are shown, and who can let it go.
 
 use serde_json::{Value, json};
-use tongguan::Settings;
 use tongguan_access::Role;
-use tongguan_testkit::databases::postgres_url;
 
 use super::actions::Action;
 use super::car::{
     Car, READY, date, km, list_objections, start_platform, start_without_authority, unique_hash,
 };
 use super::defects::{Defect, YOUNG_CAR};
-use crate::dossiers::TempFolder;
 use crate::platform::{
     AUTHORITY, EXPORTER, OWN_OFFICER, Person, SCAN, TO_KAZAKHSTAN, list_findings, permission,
     refusal_of, text,
 };
-use crate::split_suite::set_all_databases;
+
+on_both_databases! { crate::databases::on_platform;
+    earlier_vin_and_its_reports_are_found,
+}
 
 const WENT_BACK: &str = "CHECK-ODOMETER-WENT-BACK";
 const UNCONFIRMED: &str = "CORRECTION-UNCONFIRMED";
@@ -377,13 +377,8 @@ async fn authority_opens_a_waiting_car_that_its_office_has_not_touched() {
     platform.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
-async fn earlier_vin_and_its_reports_are_found_on_postgres() {
-    let folder = TempFolder::fresh();
-    let mut on_postgres = Settings::in_folder(&folder.0);
-    set_all_databases(&mut on_postgres, async |_| postgres_url().await).await;
-    let platform = start_platform(|settings| *settings = on_postgres).await;
+async fn earlier_vin_and_its_reports_are_found() {
+    let platform = start_platform(|_| {}).await;
     let mut car = Defect::Flood.show(&platform).await;
 
     car.play(Action::WithdrawReport).await;
@@ -399,7 +394,6 @@ async fn earlier_vin_and_its_reports_are_found_on_postgres() {
     assert_eq!(refusal_of(&by_rival), "NOT_EXPORTER_OF_RECORD");
     assert_eq!(events["events"][0]["kind"], "OPENED");
     platform.stop().await;
-    folder.remove();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -10,6 +10,10 @@ use crate::platform::{
     AUTHORITY, BLANK_PNG, EXPORTER, OWN_OFFICER, Platform, mark_as_not_met, refusal_of, text,
 };
 
+on_both_databases! { crate::databases::on_platform;
+    each_method_reaches_an_inspection_only_for_those_with_the_right,
+}
+
 const SERVICES: [&str; 2] = [
     "tongguan.inspection.v1.InspectionIntake",
     "tongguan.inspection.v1.InspectionPapers",
@@ -148,7 +152,6 @@ fn writing_rows(platform: &Platform, id: &str) -> Vec<Row> {
     ]
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_method_reaches_an_inspection_only_for_those_with_the_right() {
     let platform = Platform::with_certified_car().await;
     let (inspection, photograph) = platform.inspect_with_photograph().await;

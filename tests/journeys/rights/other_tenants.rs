@@ -8,6 +8,10 @@ use crate::platform::{
     refusal_of, text,
 };
 
+on_both_databases! { crate::databases::on_platform;
+    exit_that_an_authority_recorded_is_neither_disputed_nor_undone,
+}
+
 const DECLARATION: &str = "940220260000000001";
 
 /// In these tests the first tenant is the dishonest one, and the car's owner works in the second.
@@ -174,7 +178,6 @@ async fn authority_undoes_an_exit_that_a_tenant_recorded_itself() {
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn exit_that_an_authority_recorded_is_neither_disputed_nor_undone() {
     let platform = Platform::with_certified_car().await;
     platform.export().await;

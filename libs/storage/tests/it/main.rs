@@ -5,6 +5,7 @@
 )]
 
 mod closing;
+mod examine;
 mod files;
 mod fixtures;
 mod forms;

@@ -86,6 +86,16 @@ async fn unused_car_exported_just_after_day_180_is_listed_as_zero_km(db: Databas
     let request = env.request_as(EXPORTER, pb::ListAuthorityVisitsRequest::default());
     let visits = client.list_authority_visits(request).await.unwrap();
     assert_eq!(visits.into_inner().visits[0].action, "ListZeroKmCars");
+
+    // On day 181 it is no longer a young car.
+    let request = env.request_in_tenant("commerce", OFFICER, pb::ListYoungCarsRequest::default());
+    let young = client
+        .list_young_cars(request)
+        .await
+        .unwrap()
+        .into_inner()
+        .cars;
+    assert_eq!(young, []);
 }
 
 async fn driven_car_is_not_listed_as_zero_km(db: Database) {

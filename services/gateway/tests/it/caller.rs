@@ -8,6 +8,11 @@ use tongguan_storage::{execute, sqlx};
 use crate::fakes::{FakePeers, TestEnv, VIN, test_env, test_env_on, text_body};
 use crate::jobs::{sample_listing, start_job_in_rows, start_request};
 
+tongguan_testkit::on_every_database! {
+    tongguan_gateway::migrations();
+    reading_a_corrupted_stored_listing_fails_with_500,
+}
+
 async fn get_json(env: &TestEnv, token: &str, path: &str) -> (u16, Value) {
     let request = Request::get(path).header("authorization", token);
     let response = env.send(request.body(text_body("")).unwrap()).await;
@@ -93,10 +98,8 @@ async fn reading_a_jobs_listing_returns_it_as_submitted_and_is_audited() {
     assert_eq!(status, 403);
 }
 
-#[tokio::test]
-async fn reading_a_corrupted_stored_listing_fails_with_500() {
+async fn reading_a_corrupted_stored_listing_fails_with_500(database: tongguan_storage::Database) {
     const DAMAGE: &str = r#"update readiness_rows set listing = '{"vin": [1]}'"#;
-    let database = tongguan_testkit::databases::sqlite(&tongguan_gateway::migrations()).await;
     let env = test_env_on(FakePeers::default(), database.clone(), &Tasks::new()).await;
     let start = start_request(vec![sample_listing("", VIN)], false);
     let path = format!(

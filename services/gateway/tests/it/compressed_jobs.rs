@@ -28,6 +28,7 @@ tongguan_testkit::on_every_database! {
     reading_far_beyond_the_last_row_gives_nothing,
     job_started_by_an_earlier_version_is_finished_and_readable,
     damaged_job_ends_without_blocking_other_jobs,
+    job_that_fails_in_each_round_lets_a_later_one_go_first,
     corrupted_job_row_is_marked_refused_and_the_next_row_is_still_checked,
 }
 
@@ -273,6 +274,26 @@ async fn damaged_job_ends_without_blocking_other_jobs(database: Database) {
         let lost = wait_until_done(&after, &lost).await.operation.unwrap();
         assert_eq!(lost.state(), operation::State::Cancelled);
     }
+}
+
+async fn job_that_fails_in_each_round_lets_a_later_one_go_first(database: Database) {
+    const BREAK_ROWS: &str = "alter table readiness_rows rename column listing to unreadable";
+    let stopped = Tasks::new();
+    stopped.stop().await;
+    let before = test_env_on(healthy_fakes(), database.clone(), &stopped).await;
+    let request = |key: &str| pb::StartReadinessJobRequest {
+        request_id: key.to_owned(),
+        ..start_request(vec![sample_listing(key)], false)
+    };
+    before.clock.advance(-2 * time::Duration::MINUTE);
+    start_job_in_rows(&before, &database, request("failing")).await;
+    before.clock.advance(time::Duration::MINUTE);
+    let later = start_job(&before, request("later")).await.unwrap();
+    execute!(&database, |pool| sqlx::query(BREAK_ROWS).execute(pool)).unwrap();
+
+    let after = test_env_on(healthy_fakes(), database, &Tasks::new()).await;
+
+    assert_eq!(wait_until_done(&after, &later).await.rows_done, 1);
 }
 
 async fn corrupted_job_row_is_marked_refused_and_the_next_row_is_still_checked(database: Database) {

@@ -358,6 +358,9 @@ async fn retention_deletes_old_job_and_keeps_recent_one(database: Database) {
     let tasks = Tasks::new();
     let before = test_env_on(healthy_fakes(), database.clone(), &tasks).await;
     before.clock.advance(-time::Duration::days(2));
+    let in_rows = start_request(vec![sample_listing("oldest", VIN)], false);
+    let in_rows = start_job_in_rows(&before, &database, in_rows).await;
+    wait_until_done(&before, &in_rows).await;
     let mut jobs = Vec::new();
     for key in ["old", "young"] {
         let request = pb::StartReadinessJobRequest {
@@ -386,10 +389,12 @@ async fn retention_deletes_old_job_and_keeps_recent_one(database: Database) {
         async move { client.get_readiness_job(request).await }
     };
 
-    while get_job(&jobs[0]).await.is_ok() {
-        tokio::task::yield_now().await;
+    for old in [&in_rows, &jobs[0]] {
+        while get_job(old).await.is_ok() {
+            tokio::task::yield_now().await;
+        }
+        assert_eq!(get_job(old).await.unwrap_err().code(), Code::NotFound);
     }
-    assert_eq!(get_job(&jobs[0]).await.unwrap_err().code(), Code::NotFound);
     assert_eq!(get_job(&jobs[1]).await.unwrap().into_inner().rows_done, 1);
 }
 

@@ -333,7 +333,7 @@ async fn recreated_nats_stream_receives_every_event_again() {
 }
 
 #[tokio::test]
-#[ignore = "needs a NATS server: TONGGUAN_TEST_NATS names its program; tests/run all has one"]
+#[ignore = "needs a NATS server and a PostgreSQL cluster: tests/run all starts them"]
 async fn new_events_are_published_after_a_database_restore_although_their_sequence_numbers_repeat()
 {
     let mut server = NatsServer::start();
@@ -341,7 +341,7 @@ async fn new_events_are_published_after_a_database_restore_although_their_sequen
     for kind in ["OPENED", "SUBMITTED", "DECIDED_READY"] {
         lost.push_case_event(kind);
     }
-    let database = tongguan_testkit::databases::sqlite(&migrations()).await;
+    let database = tongguan_testkit::databases::postgres(&migrations()).await;
     let tasks = Tasks::new();
     let env = publishing_env(&server, &lost, database.clone(), &tasks).await;
     let before = server.wait_for_messages(3).await;
@@ -357,7 +357,7 @@ async fn new_events_are_published_after_a_database_restore_although_their_sequen
     assert!(next.unwrap().is_some(), "the next need not wait");
 
     // An empty database is the oldest possible copy, from before the first event.
-    let restored = tongguan_testkit::databases::sqlite(&migrations()).await;
+    let restored = tongguan_testkit::databases::postgres(&migrations()).await;
     let streams = FakeStreams::default();
     streams.push_vehicle_event("REGISTERED");
     streams.push_vehicle_event("TRANSFERRED");

@@ -11,8 +11,15 @@ use tonic::{Code, Status};
 use tonic_types::StatusExt as _;
 
 use crate::fakes::{
-    FakePeers, FakeService, TestEnv, VIN, framed_message, test_env, test_env_with, text_body,
+    FakePeers, FakeService, TestEnv, VIN, framed_message, test_env, test_env_on, test_env_with,
+    text_body,
 };
+
+tongguan_testkit::on_every_database! {
+    tongguan_gateway::migrations();
+    caller_abroad_gets_personal_fields_only_with_purpose_and_legal_basis_and_transfer_is_counted,
+    vehicle_read_is_audited_with_caller_subject_and_purpose,
+}
 
 const GET_VEHICLE: &str = "/tongguan.registry.v1.VehicleRegistry/GetVehicle";
 
@@ -167,9 +174,10 @@ pub(crate) async fn wait_for_audit_entries(env: &TestEnv) -> Vec<Value> {
     panic!("nothing was recorded");
 }
 
-#[tokio::test]
-async fn vehicle_read_is_audited_with_caller_subject_and_purpose() {
-    let env = test_env(FakePeers::default()).await;
+async fn vehicle_read_is_audited_with_caller_subject_and_purpose(
+    database: tongguan_storage::Database,
+) {
+    let env = test_env_on(FakePeers::default(), database, &Tasks::new()).await;
     let delegated = Grant::new("acme".parse().unwrap(), "exporter-7")
         .organisation("91310000MA1FL0AB1X")
         .role(tongguan_access::Role::Exporter)
@@ -196,6 +204,17 @@ async fn vehicle_read_is_audited_with_caller_subject_and_purpose() {
     assert_eq!(text_of("purpose"), "buyer asked");
     assert_eq!(entry["subjects"], json!([VIN]));
     assert!(text_of("time").ends_with('Z'), "{entry}");
+
+    for (subject, count) in [(VIN, 1), ("LSVTGD019N0000109", 0)] {
+        let (_, page) = env
+            .json("GET", &format!("/v1/audit/entries?subject={subject}"), "")
+            .await;
+        assert_eq!(
+            page["entries"].as_array().map_or(0, Vec::len),
+            count,
+            "{page}"
+        );
+    }
 
     let (_, proof) = env.json("GET", "/v1/audit:prove", "").await;
     assert_eq!(proof["whole"], true, "{proof}");
@@ -302,10 +321,10 @@ async fn read_owner_from_abroad(env: &TestEnv, purpose: &str, basis: &str) -> (u
     (answer.status().as_u16(), body)
 }
 
-#[tokio::test]
-async fn caller_abroad_gets_personal_fields_only_with_purpose_and_legal_basis_and_transfer_is_counted()
- {
-    let env = test_env(fakes_with_owner()).await;
+async fn caller_abroad_gets_personal_fields_only_with_purpose_and_legal_basis_and_transfer_is_counted(
+    database: tongguan_storage::Database,
+) {
+    let env = test_env_on(fakes_with_owner(), database, &Tasks::new()).await;
 
     for (purpose, basis) in [("", ""), ("clearance at Mombasa", ""), ("", "contract")] {
         let (code, body) = read_owner_from_abroad(&env, purpose, basis).await;

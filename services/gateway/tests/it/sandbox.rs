@@ -15,6 +15,11 @@ use crate::fakes::{FakePeers, TestEnv, VIN, test_env, test_env_on, text_body};
 use crate::jobs::start_request;
 use crate::readiness::healthy_fakes;
 
+tongguan_testkit::on_every_database! {
+    tongguan_gateway::migrations();
+    sandbox_reset_restores_the_clock_and_revokes_api_keys,
+}
+
 fn request_as<M>(env: &TestEnv, tenant: &str, message: M) -> tonic::Request<M> {
     let grant = tongguan_access::Grant::new(tenant.parse().unwrap(), "dev")
         .scope("gateway.read")
@@ -364,9 +369,10 @@ fn create_key_request(role: &str) -> pb::CreateApiKeyRequest {
     }
 }
 
-#[tokio::test]
-async fn sandbox_reset_restores_the_clock_and_revokes_api_keys() {
-    let env = test_env(FakePeers::default()).await;
+async fn sandbox_reset_restores_the_clock_and_revokes_api_keys(
+    database: tongguan_storage::Database,
+) {
+    let env = test_env_on(FakePeers::default(), database, &Tasks::new()).await;
     let mut client = SandboxClient::new(env.gateway.clone());
     let created = client
         .create_api_key(as_exporter(&env, create_key_request("exporter")))

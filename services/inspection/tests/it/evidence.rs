@@ -122,6 +122,8 @@ async fn a_photograph_is_stored_once_under_its_hash(db: Database) {
     let again = send_upload(&env, expected).await.unwrap();
     assert!(again.already_stored);
     assert_eq!(count_files(&env.folder), 1);
+    let digests = tongguan_inspection::list_evidence_digests(&env.db).await;
+    assert_eq!(digests.unwrap(), [first.sha256.as_str()]);
 
     let mismatched = vec![
         header_message("image/jpeg", 0, &first.sha256),

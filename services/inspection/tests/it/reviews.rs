@@ -17,6 +17,7 @@ on_every_database! { tongguan_inspection::migrations();
     ending_a_suspension_dismisses_its_open_anomalies,
     anomalies_are_filtered_by_review_state_and_time,
     inspection_body_cannot_review_its_own_anomaly,
+    officer_of_a_company_reviews_an_anomaly_whose_report_names_no_client,
     inspections_are_filtered_by_validity_date,
 }
 
@@ -283,6 +284,27 @@ async fn anomalies_are_filtered_by_review_state_and_time(db: Database) {
 
     assert_eq!((list(from(at)).await, list(from(later)).await), (1, 0));
     assert_eq!((list(until(at)).await, list(until(later)).await), (0, 1));
+}
+
+async fn officer_of_a_company_reviews_an_anomaly_whose_report_names_no_client(db: Database) {
+    let env = TestEnv::start(db).await;
+    let (_, anomaly) = submit_odometer_rollback(&env).await;
+    let officer = tongguan_access::Grant::new("acme".parse().unwrap(), "officer")
+        .role(tongguan_access::Role::LicenceOfficer)
+        .organisation("91440300MA5DA1XX2P");
+    let request = pb::ResolveAnomalyRequest {
+        id: anomaly.id,
+        verdict: State::Dismissed.into(),
+        reason: "nothing to see".into(),
+        ..Default::default()
+    };
+
+    let mut client = env.client.clone();
+    let response = client
+        .resolve_anomaly(env.authorise(officer, request))
+        .await;
+
+    assert_eq!(response.unwrap().into_inner().state(), State::Dismissed);
 }
 
 async fn inspection_body_cannot_review_its_own_anomaly(db: Database) {

@@ -123,7 +123,7 @@ impl TestEnv {
         self.authorise(grant.role(Role::LicenceOfficer), message)
     }
 
-    fn authorise<M>(&self, grant: Grant, message: M) -> Request<M> {
+    pub(crate) fn authorise<M>(&self, grant: Grant, message: M) -> Request<M> {
         let mut request = Request::new(message);
         // Pictures and batches can take longer than the default timeout in a debug build.
         request.set_timeout(std::time::Duration::from_mins(1));

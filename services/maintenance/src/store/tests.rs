@@ -429,7 +429,7 @@ async fn key_rotation_is_complete_only_if_every_raw_answer_can_be_decrypted(db: 
         encryption::build_encryptor(&config).unwrap()
     };
 
-    let store = open_store(db);
+    let store = open_store(db.clone());
     for (id, key) in [(1, "1"), (2, "2")] {
         let answer = sample_response(id, noon());
         let context = format!("{}/{}", tenant(), answer.id);
@@ -447,4 +447,8 @@ async fn key_rotation_is_complete_only_if_every_raw_answer_can_be_decrypted(db: 
     assert!(!incomplete.contains("older keys can go"), "{incomplete}");
     let complete = logged(sealer("3", &["1", "2"])).await;
     assert!(complete.contains("older keys can go"), "{complete}");
+    for (key, opens) in [("3", true), ("1", false)] {
+        let result = super::can_decrypt_raw_answers(&db, &sealer(key, &[])).await;
+        assert_eq!(result.unwrap(), opens, "key {key}");
+    }
 }

@@ -335,7 +335,7 @@ async fn backfill_creates_bans_for_vehicles_of_an_earlier_release(db: Database) 
     deregister_as_exported(&earlier).await;
     register_in(&earlier, "second", sample_car(&vin(1))).await;
     for statement in [
-        "delete from bars",
+        "delete from bars where kind <> (select min(kind) from bars)",
         "update vehicles set indexed_version = 0",
     ] {
         execute!(&db, |pool| sqlx::query(statement).execute(pool)).unwrap();
@@ -346,7 +346,7 @@ async fn backfill_creates_bans_for_vehicles_of_an_earlier_release(db: Database) 
     let backfilled = async {
         loop {
             let summaries = ban_summaries(&read_in(&env, "second", &vin(1)).await);
-            if !summaries.is_empty() {
+            if summaries.len() > 1 {
                 return summaries;
             }
             tokio::task::yield_now().await;
