@@ -3,7 +3,7 @@
 pub(crate) mod abroad;
 mod amend;
 mod arrival;
-mod border_facts;
+pub(crate) mod border_facts;
 pub(crate) mod check;
 mod conditions;
 mod corrections;

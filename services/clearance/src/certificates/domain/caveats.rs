@@ -1,7 +1,6 @@
 //! What stands against a genuine certificate beyond its state. Verification, manifest, car and buyer's page all show it.
 
 use time::Date;
-use tongguan_border::Reason;
 
 use super::car::OpenDifference;
 
@@ -23,35 +22,6 @@ pub struct Caveats {
 }
 
 impl Caveats {
-    /// The reason of each caveat, the gravest first.
-    pub fn list_reasons(&self) -> Vec<Reason> {
-        let has_earlier_day = self.earlier_last_day.is_some();
-        [
-            (self.is_banned_after_use, Reason::BannedAfterUse),
-            (
-                self.is_reserved_for_other_declaration,
-                Reason::ReservedForOtherDeclaration,
-            ),
-            (self.is_stopped(), Reason::OpenDifference),
-            (
-                self.difference.is_some() && !self.is_stopped(),
-                Reason::OtherColourSeen,
-            ),
-            (
-                has_earlier_day && self.misses_last_day,
-                Reason::MissesLastDay,
-            ),
-            (
-                has_earlier_day && !self.misses_last_day,
-                Reason::LastDayMoved,
-            ),
-            (!self.licence_used_for.is_empty(), Reason::LicenceUsed),
-        ]
-        .into_iter()
-        .filter_map(|(holds, reason)| holds.then_some(reason))
-        .collect()
-    }
-
     /// The fields of the open difference.
     pub fn differing_fields(&self) -> Vec<String> {
         let difference = self.difference.iter();

@@ -21,6 +21,7 @@ use crate::cases::domain::blocker::{BlockerKind, find_registry_blockers};
 use crate::cases::domain::evidence::{CarFinding, VehicleEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::judge::car_history::HistoryUse;
+use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -153,7 +154,7 @@ impl Certificates {
             || read_headline(None, issued.simulated),
             |background| background.headline,
         );
-        remarks.extend(car.list_caveats().list_reasons());
+        remarks.extend(list_reasons_of_caveats(&car.list_caveats()));
         remarks.extend((!headline.waivers.is_empty()).then_some(Reason::Waivers));
         let has_conditions = has_conditions(car.current.as_ref(), car.case.decision.as_ref());
         remarks.extend(has_conditions.then_some(Reason::Conditions));
@@ -282,4 +283,33 @@ impl Certificates {
         }
         Ok(())
     }
+}
+
+/// The reason of each caveat, the gravest first.
+pub(crate) fn list_reasons_of_caveats(caveats: &Caveats) -> Vec<Reason> {
+    let has_earlier_day = caveats.earlier_last_day.is_some();
+    [
+        (caveats.is_banned_after_use, Reason::BannedAfterUse),
+        (
+            caveats.is_reserved_for_other_declaration,
+            Reason::ReservedForOtherDeclaration,
+        ),
+        (caveats.is_stopped(), Reason::OpenDifference),
+        (
+            caveats.difference.is_some() && !caveats.is_stopped(),
+            Reason::OtherColourSeen,
+        ),
+        (
+            has_earlier_day && caveats.misses_last_day,
+            Reason::MissesLastDay,
+        ),
+        (
+            has_earlier_day && !caveats.misses_last_day,
+            Reason::LastDayMoved,
+        ),
+        (!caveats.licence_used_for.is_empty(), Reason::LicenceUsed),
+    ]
+    .into_iter()
+    .filter_map(|(holds, reason)| holds.then_some(reason))
+    .collect()
 }

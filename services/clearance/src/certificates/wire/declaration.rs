@@ -16,6 +16,7 @@ use super::{
 };
 use crate::cases::wire::requests::is_commodity_code;
 use crate::certificates::domain::certificate::CertificateState;
+use crate::certificates::service::border_facts::list_reasons_of_caveats;
 use crate::certificates::service::declaration::{
     CarName, DeclarationAction, DeclarationLine, DeclarationRequest, DeclarationStatus,
     DeclaredCar, ExportDeclaration,
@@ -265,7 +266,7 @@ fn encode_licence(batch: Batch) -> Option<pb::DeclaredLicence> {
 
 fn encode_line(line: DeclarationLine, decided: &LineDecision) -> pb::DeclarationLine {
     let issued = line.issued.as_ref();
-    let caveats = line.caveats.list_reasons().into_iter();
+    let caveats = list_reasons_of_caveats(&line.caveats).into_iter();
     pb::DeclarationLine {
         row: line.row.map(|row| row as u32),
         vin: text_or_empty(line.vin),

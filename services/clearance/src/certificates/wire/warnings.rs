@@ -6,6 +6,7 @@ use tongguan_certificate::Comparison;
 use tongguan_language::{Language, text};
 
 use crate::certificates::domain::caveats::Caveats;
+use crate::certificates::service::border_facts::list_reasons_of_caveats;
 
 /// A warning in all languages.
 fn encode_warning<T: Into<String>>(
@@ -22,7 +23,7 @@ fn encode_warning<T: Into<String>>(
 
 /// One warning for each caveat, the gravest first.
 pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> {
-    let reasons = caveats.list_reasons().into_iter();
+    let reasons = list_reasons_of_caveats(caveats).into_iter();
     reasons
         .map(|reason| encode_caveat(caveats, reason))
         .collect()
