@@ -16,6 +16,9 @@ use tonic::{Request, Response, Status};
 use crate::cases::rpc::{document_files, watch};
 use crate::cases::service::callers::RecordId;
 use crate::cases::service::findings::Disclosure;
+use crate::cases::wire::{
+    encode_case, encode_compliance_status, encode_document, encode_reconciliation,
+};
 use crate::certificates::rpc::verification;
 use crate::certificates::wire::declaration;
 use crate::certificates::wire::warnings::encode_reason;
@@ -132,16 +135,16 @@ macro_rules! methods {
 methods! {
     |services, caller, request| {
         open_case(pb::OpenCaseRequest) -> pb::Case =>
-            services.cases.open_case(caller, cases::wire::decode_open_case(request)?).await?;
+            encode_case(services.cases.open_case(caller, cases::wire::decode_open_case(request)?).await?);
         attach_document(pb::AttachDocumentRequest) -> pb::Document =>
-            services.cases.attach_document(caller, cases::wire::decode_attach_document(request)?).await?;
+            encode_document(services.cases.attach_document(caller, cases::wire::decode_attach_document(request)?).await?);
         confirm_mandate(pb::ConfirmMandateRequest) -> pb::Case => {
             let case = services.cases.confirm_mandate(caller, cases::wire::decode_confirm_mandate(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         revoke_mandate(pb::RevokeMandateRequest) -> pb::Case => {
             let case = services.cases.revoke_mandate(caller, cases::wire::decode_revoke_mandate(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         confirm_document_file(pb::ConfirmDocumentFileRequest) of Case(case_id) -> pb::DocumentFile => {
             let document_id = decode_id("document_id", &request.document_id)?;
@@ -174,7 +177,7 @@ methods! {
             services.files.erase_file(caller, id, reason).await?
         };
         reconcile_documents(pb::ReconcileDocumentsRequest) of Case(case_id) -> pb::Reconciliation =>
-            services.cases.reconcile_case(caller, decode_id("case_id", &request.case_id)?).await?;
+            encode_reconciliation(services.cases.reconcile_case(caller, decode_id("case_id", &request.case_id)?).await?);
         get_case(pb::GetCaseRequest) of Case(case_id) -> pb::Case => {
             let mut case = services.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
             let Disclosure { findings, readings } = if request.with_findings {
@@ -184,7 +187,7 @@ methods! {
             };
             let warnings = certificates::wire::warnings::encode_caveats(&services.certificates.read_caveats_of_case(&caller.tenant, &case).await?);
             let case = services.cases.present_case(caller, case).await;
-            pb::Case { warnings, car_findings: encode_findings(findings), odometer_history: encode_car_readings(readings), ..case.into() }
+            pb::Case { warnings, car_findings: encode_findings(findings), odometer_history: encode_car_readings(readings), ..encode_case(case) }
         };
         list_case_events(pb::ListCaseEventsRequest) of Case(case_id) -> pb::ListCaseEventsResponse =>
             services.cases.list_case_events(caller, decode_id("case_id", &request.case_id)?, &request.page_token, request.page_size).await?;
@@ -199,15 +202,15 @@ methods! {
         };
         decide_case(pb::DecideCaseRequest) -> pb::Case => {
             let case = services.officers.decide_case(caller, supervision::wire::decode_decide_case(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         override_decision(pb::OverrideDecisionRequest) -> pb::Case => {
             let case = services.officers.override_decision(caller, supervision::wire::decode_override(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         drop_override_proposal(pb::DropOverrideProposalRequest) changes Case(case_id) -> pb::Case => {
             let case = services.officers.drop_override_proposal(caller, supervision::wire::decode_dropped_proposal(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         get_car_history(pb::GetCarHistoryRequest) -> pb::CarHistory
             => services.cases.get_timeline(caller, decode_id("case_id", &request.case_id)?).await?;
@@ -215,17 +218,17 @@ methods! {
             let request = supervision::wire::decode_settlement(request)?;
             let timeline = services.cases.read_timeline(caller, request.case_id).await?;
             let case = services.officers.settle_or_reopen_entry(caller, request, &timeline).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         reopen_history_entry(pb::ReopenHistoryEntryRequest) changes Case(case_id) -> pb::Case => {
             let request = supervision::wire::decode_reopening(request)?;
             let timeline = services.cases.read_timeline(caller, request.case_id).await?;
             let case = services.officers.settle_or_reopen_entry(caller, request, &timeline).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         withdraw_case(pb::WithdrawCaseRequest) -> pb::Case => {
             let case = services.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         record_exit(pb::RecordExitRequest) changes Case(case_id) -> pb::Case => {
             let case = services.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
@@ -236,11 +239,11 @@ methods! {
         };
         correct_exit(pb::CorrectExitRequest) changes Case(case_id) -> pb::Case => {
             let case = services.certificates.correct_exit(caller, certificates::wire::decode_exit_correction(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         take_back_exit(pb::TakeBackExitRequest) changes Case(case_id) -> pb::Case => {
             let case = services.certificates.take_back_recorded_exit(caller, certificates::wire::decode_exit_to_take_back(request)?).await?;
-            services.cases.present_case(caller, case).await
+            encode_case(services.cases.present_case(caller, case).await)
         };
         batch_find_exits(pb::BatchFindExitsRequest) -> pb::BatchFindExitsResponse => {
             let vins = services.cases.find_exits(caller, &cases::wire::decode_vins(&request.vins)?).await?;
@@ -279,9 +282,9 @@ methods! {
             encode_reviewed_batch(services.papers.review_batch(caller, batch).await, &services.licences.clock)
         };
         record_exporter_standing(pb::RecordExporterStandingRequest) -> pb::ExporterStanding =>
-            services.cases.record_compliance_status(caller, cases::wire::decode_compliance_request(request)?).await?;
+            encode_compliance_status(services.cases.record_compliance_status(caller, cases::wire::decode_compliance_request(request)?).await?);
         get_exporter_standing(pb::GetExporterStandingRequest) -> pb::ExporterStanding =>
-            services.cases.get_compliance_status(caller, cases::wire::decode_exporter_code(&request.exporter_code)?).await?;
+            encode_compliance_status(services.cases.get_compliance_status(caller, cases::wire::decode_exporter_code(&request.exporter_code)?).await?);
 
         get_certificate(pb::GetCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
             certificates::rpc::get_certificate(&services.certificates, caller, request, |code| services.trade.find_latin_name(&caller.tenant, code)).await?;

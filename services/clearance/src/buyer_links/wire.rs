@@ -22,6 +22,7 @@ use crate::certificates::wire::{encode_background, encode_headline};
 use crate::papers::wire::encode_issue;
 use crate::trade::wire::cars::model_year_of;
 use crate::trade::wire::decode_choice;
+use crate::trade::wire::enums::encode_stage;
 use crate::wire::{decode_uuid, encode_day, encode_partial_date, text_or_empty};
 
 pub(crate) const DEFAULT_LANGUAGE: &str = "en";
@@ -149,7 +150,7 @@ impl From<BuyerView> for pb::BuyerView {
             first_registered: encode_partial_date(vehicle.first_registered),
             exporter_name: view.exporter_name,
             destination: case.destination.to_string(),
-            stage: view.stage.into(),
+            stage: encode_stage(view.stage).into(),
             planned_departure: encode_partial_date(case.trip.departure),
             planned_arrival: encode_partial_date(case.trip.arrival),
             exited: encode_day(exit.map(|exit| exit.date)),

@@ -2,11 +2,12 @@
 
 use tongguan_api::clearance::v1::{self as pb, licence_batch};
 use tongguan_language::{Language, text};
-use tongguan_rpc::{Invalid, Violations, convert_enum, wire};
+use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::{Clock, FieldFault, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::Case;
+use crate::cases::wire::encode_case;
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::domain::{Batch, BatchState, BatchWarning, LicenceScheduleLine, MAX_VEHICLES};
 use crate::licences::service::requests::{
@@ -144,7 +145,7 @@ pub(crate) fn encode_batch(batch: Batch, clock: &Clock) -> pb::LicenceBatch {
             .collect(),
         submit_time: batch.submitted_at.map(wire::timestamp),
         batch_id: batch.id.to_string(),
-        state: batch.state.into(),
+        state: encode_batch_state(batch.state).into(),
         exporter_code: batch.exporter,
         commodity_code: batch.commodity_code,
         destination: batch.destination.to_string(),
@@ -178,7 +179,7 @@ pub(crate) fn encode_number_warnings(numbers: OfficialNumbers<'_>) -> Vec<pb::Li
 pub(crate) fn encode_case_with_warnings(case: Case) -> pb::Case {
     pb::Case {
         warnings: encode_number_warnings(OfficialNumbers::of_case(&case)),
-        ..case.into()
+        ..encode_case(case)
     }
 }
 
@@ -270,4 +271,21 @@ fn encode_schedule_line(line: LicenceScheduleLine) -> pb::ScheduleLine {
     }
 }
 
-convert_enum!(BatchState, licence_batch::State { Open Submitted Licensed Cancelled });
+fn encode_batch_state(state: BatchState) -> licence_batch::State {
+    match state {
+        BatchState::Open => licence_batch::State::Open,
+        BatchState::Submitted => licence_batch::State::Submitted,
+        BatchState::Licensed => licence_batch::State::Licensed,
+        BatchState::Cancelled => licence_batch::State::Cancelled,
+    }
+}
+
+pub(crate) fn decode_state_of_batch(state: licence_batch::State) -> Option<BatchState> {
+    match state {
+        licence_batch::State::Unspecified => None,
+        licence_batch::State::Open => Some(BatchState::Open),
+        licence_batch::State::Submitted => Some(BatchState::Submitted),
+        licence_batch::State::Licensed => Some(BatchState::Licensed),
+        licence_batch::State::Cancelled => Some(BatchState::Cancelled),
+    }
+}

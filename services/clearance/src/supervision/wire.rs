@@ -15,6 +15,7 @@ use crate::cases::domain::DocumentKind;
 use crate::cases::service::Page;
 use crate::cases::store::officer_accesses::OfficerAccess;
 use crate::cases::wire::responses::encode_state;
+use crate::cases::wire::{encode_compliance_status, encode_document};
 use crate::supervision::service::{
     ExportFigures, ExporterRecord, OfficerAccessPage, SupervisionQuery, month_bounds,
 };
@@ -107,7 +108,7 @@ impl From<RecentlyRegisteredCar> for pb::YoungCar {
             make: car.make.unwrap_or_default(),
             state: encode_state(&car.state).into(),
             days: i32::try_from(car.days_registered).unwrap_or_default(),
-            letter: letter.map(Into::into),
+            letter: letter.map(encode_document),
         }
     }
 }
@@ -138,7 +139,7 @@ impl From<ExporterRecord> for pb::ExporterRecord {
             cars: counts.cars.unsigned_abs(),
             young: counts.young.unsigned_abs(),
             score: Some(encode_score(counts.exporter.clone(), counts.score())),
-            standing: record.compliance.map(Into::into),
+            standing: record.compliance.map(encode_compliance_status),
         }
     }
 }

@@ -4,6 +4,7 @@ pub(crate) mod application;
 pub(crate) mod cars;
 mod clauses;
 pub(crate) mod contracts;
+pub(crate) mod enums;
 pub(crate) mod requests;
 pub(crate) mod scan_comparison;
 pub(crate) mod update_mask;

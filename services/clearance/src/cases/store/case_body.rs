@@ -74,7 +74,7 @@ impl<'a> SqlVisibleFields<'a> {
 /// Encodes a case without its documents and its decision, which have rows of their own. The case is the same afterwards.
 ///
 /// The journal has its own column, because most changes neither read nor change it.
-pub(super) fn encode_case(tracked: &mut TrackedCase) -> Result<EncodedCase> {
+pub(super) fn pack_case(tracked: &mut TrackedCase) -> Result<EncodedCase> {
     let journal = tracked
         .journal_changed()
         .then(|| pack(Dictionary::Case, to_json(&tracked.case.steps)?.as_bytes()))

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::audit::{record_changes, sync_cases_awaiting_confirmation, sync_refusal_rule_ids};
 use super::case::{AuditEntry, TrackedCase};
-use super::case_body::encode_case;
+use super::case_body::pack_case;
 use super::case_keys::{key_columns, nullable_text};
 use super::case_parts::write_documents_steps_and_decisions;
 use super::case_write::CaseWrite;
@@ -216,7 +216,7 @@ async fn insert_case_rows(
 
     let mut bodies = writes
         .iter_mut()
-        .map(|write| encode_case(write.tracked))
+        .map(|write| pack_case(write.tracked))
         .collect::<Result<Vec<_>>>()?
         .into_iter();
 
@@ -302,7 +302,7 @@ async fn update_case_rows(tx: &mut Tx, writes: &mut [CaseWrite<'_>]) -> Result<u
         .any(|write| write.tracked.indexed_columns_changed());
     let mut bodies = writes
         .iter_mut()
-        .map(|write| encode_case(write.tracked))
+        .map(|write| pack_case(write.tracked))
         .collect::<Result<Vec<_>>>()?
         .into_iter();
 

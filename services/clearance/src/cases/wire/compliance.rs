@@ -54,22 +54,20 @@ pub(crate) fn decode_exporter_code(text: &str) -> Result<String, Invalid> {
     violations.finish_with(Some(code))
 }
 
-impl From<RecordedComplianceStatus> for pb::ExporterStanding {
-    fn from(recorded: RecordedComplianceStatus) -> Self {
-        let compliance = recorded.status;
-        let credit = format!("{CREDIT_STATE_PREFIX}{}", compliance.credit.to_uppercase());
-        Self {
-            exporter_code: recorded.exporter,
-            credit_state: pb::CreditState::from_str_name(&credit)
-                .unwrap_or_default()
-                .into(),
-            filing_valid_until: encode_day(compliance.filing_valid_until),
-            unrectified_violations: compliance.unrectified_violations,
-            appraisers: compliance.appraisers,
-            reason: recorded.reason,
-            recorded_by: recorded.by,
-            record_time: Some(wire::timestamp(recorded.at)),
-        }
+pub(crate) fn encode_compliance_status(recorded: RecordedComplianceStatus) -> pb::ExporterStanding {
+    let compliance = recorded.status;
+    let credit = format!("{CREDIT_STATE_PREFIX}{}", compliance.credit.to_uppercase());
+    pb::ExporterStanding {
+        exporter_code: recorded.exporter,
+        credit_state: pb::CreditState::from_str_name(&credit)
+            .unwrap_or_default()
+            .into(),
+        filing_valid_until: encode_day(compliance.filing_valid_until),
+        unrectified_violations: compliance.unrectified_violations,
+        appraisers: compliance.appraisers,
+        reason: recorded.reason,
+        recorded_by: recorded.by,
+        record_time: Some(wire::timestamp(recorded.at)),
     }
 }
 

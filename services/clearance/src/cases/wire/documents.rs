@@ -12,7 +12,11 @@ use crate::cases::domain::document::MAX_FILE_NAME_CHARS;
 use crate::cases::domain::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, PrintedReading, ServiceOutlet,
 };
-use crate::cases::domain::mandate::{Mandate, MandateScope};
+use crate::cases::domain::mandate::Mandate;
+use crate::cases::wire::enums::{
+    decode_document_kind, decode_mandate_scope, encode_document_kind, encode_mandate_scope,
+};
+use crate::cases::wire::paper_report::encode_inspection_result;
 use crate::wire::{encode_day, encode_partial_date, text_or_empty};
 
 /// Most odometer readings in a printout of the maintenance records.
@@ -58,7 +62,9 @@ pub(super) fn decode_document(
     violations: &mut Violations,
     message: pb::Document,
 ) -> Option<Document> {
-    let kind: Option<DocumentKind> = violations.enumeration("document.kind", message.kind);
+    let kind = violations
+        .enumeration("document.kind", message.kind)
+        .and_then(decode_document_kind);
     let issuer_kind: Issuer = violations
         .optional_enumeration("document.issuer_kind", message.issuer_kind)
         .unwrap_or_default();
@@ -278,7 +284,9 @@ fn decode_mandate(violations: &mut Violations, path: &str, message: pb::Mandate)
         .iter()
         .enumerate()
         .filter_map(|(index, scope)| {
-            violations.enumeration::<MandateScope>(&field(&format!("scopes[{index}]")), *scope)
+            violations
+                .enumeration(&field(&format!("scopes[{index}]")), *scope)
+                .and_then(decode_mandate_scope)
         })
         .take(8)
         .collect();
@@ -295,77 +303,77 @@ fn encode_mandate(stated: Mandate) -> pb::Mandate {
     pb::Mandate {
         exporter_code: stated.exporter,
         agent_code: stated.agent,
-        scopes: stated.scopes.into_iter().map(Into::into).collect(),
+        scopes: stated
+            .scopes
+            .into_iter()
+            .map(|scope| encode_mandate_scope(scope).into())
+            .collect(),
         valid_from: encode_day(stated.from),
         valid_until: encode_day(stated.until),
     }
 }
 
-impl From<Document> for pb::Document {
-    fn from(document: Document) -> Self {
-        let issuer_kind = ISSUERS
-            .iter()
-            .find(|(_, kind)| *kind == document.issuer_kind);
-        Self {
-            document_id: document.id.to_string(),
-            kind: document.kind.into(),
-            code: document.code,
-            number: document.number,
-            issuer: document.issuer,
-            issuer_kind: issuer_kind.map_or(0, |(kind, _)| (*kind).into()),
-            issued: encode_day(document.issued),
-            valid_until: encode_day(document.valid_until),
-            sha256: document.sha256,
-            media_type: document.media_type,
-            size_bytes: document.size_bytes,
-            sealed: document.sealed,
-            statements: Some(document.statements.into()),
-            attach_time: Some(wire::timestamp(document.attached_at)),
-            attached_by: document.attached_by,
-            replaced_by: text_or_empty(document.replaced_by),
-            file_name: document.file_name,
-        }
+pub(crate) fn encode_document(document: Document) -> pb::Document {
+    let issuer_kind = ISSUERS
+        .iter()
+        .find(|(_, kind)| *kind == document.issuer_kind);
+    pb::Document {
+        document_id: document.id.to_string(),
+        kind: encode_document_kind(document.kind).into(),
+        code: document.code,
+        number: document.number,
+        issuer: document.issuer,
+        issuer_kind: issuer_kind.map_or(0, |(kind, _)| (*kind).into()),
+        issued: encode_day(document.issued),
+        valid_until: encode_day(document.valid_until),
+        sha256: document.sha256,
+        media_type: document.media_type,
+        size_bytes: document.size_bytes,
+        sealed: document.sealed,
+        statements: Some(encode_statements(document.statements)),
+        attach_time: Some(wire::timestamp(document.attached_at)),
+        attached_by: document.attached_by,
+        replaced_by: text_or_empty(document.replaced_by),
+        file_name: document.file_name,
     }
 }
 
-impl From<DocumentContent> for pb::Statements {
-    fn from(stated: DocumentContent) -> Self {
-        Self {
-            owner_name: stated.owner_name,
-            vins: stated.vins.iter().map(ToString::to_string).collect(),
-            brand: stated.brand,
-            model: stated.model,
-            first_registered: encode_partial_date(stated.first_registered),
-            transfer_pending_export: encode_partial_date(stated.transfer_pending_export),
-            destination: text_or_empty(stated.destination),
-            engine_number: stated.engine_number,
-            colour: stated.colour,
-            manufactured: encode_partial_date(stated.manufactured),
-            odometer: stated.odometer.map(wire::odometer),
-            after_sales_terms: stated.after_sales_terms,
-            service_outlets: stated
-                .service_outlets
-                .into_iter()
-                .map(|outlet| pb::ServiceOutlet {
-                    provider: outlet.provider,
-                    address: outlet.address,
-                    country: text_or_empty(outlet.country),
-                })
-                .collect(),
-            battery_id: stated.battery_id,
-            manufacturer: stated.manufacturer,
-            language: stated.language,
-            standard: stated.standard,
-            mandate: stated.mandate.map(encode_mandate),
-            inspection_result: stated.inspection_result.map(Into::into),
-            odometer_readings: stated
-                .odometer_readings
-                .into_iter()
-                .map(|reading| pb::PrintedReading {
-                    date: encode_day(Some(reading.date)),
-                    odometer: Some(wire::odometer(reading.odometer)),
-                })
-                .collect(),
-        }
+fn encode_statements(stated: DocumentContent) -> pb::Statements {
+    pb::Statements {
+        owner_name: stated.owner_name,
+        vins: stated.vins.iter().map(ToString::to_string).collect(),
+        brand: stated.brand,
+        model: stated.model,
+        first_registered: encode_partial_date(stated.first_registered),
+        transfer_pending_export: encode_partial_date(stated.transfer_pending_export),
+        destination: text_or_empty(stated.destination),
+        engine_number: stated.engine_number,
+        colour: stated.colour,
+        manufactured: encode_partial_date(stated.manufactured),
+        odometer: stated.odometer.map(wire::odometer),
+        after_sales_terms: stated.after_sales_terms,
+        service_outlets: stated
+            .service_outlets
+            .into_iter()
+            .map(|outlet| pb::ServiceOutlet {
+                provider: outlet.provider,
+                address: outlet.address,
+                country: text_or_empty(outlet.country),
+            })
+            .collect(),
+        battery_id: stated.battery_id,
+        manufacturer: stated.manufacturer,
+        language: stated.language,
+        standard: stated.standard,
+        mandate: stated.mandate.map(encode_mandate),
+        inspection_result: stated.inspection_result.map(encode_inspection_result),
+        odometer_readings: stated
+            .odometer_readings
+            .into_iter()
+            .map(|reading| pb::PrintedReading {
+                date: encode_day(Some(reading.date)),
+                odometer: Some(wire::odometer(reading.odometer)),
+            })
+            .collect(),
     }
 }

@@ -98,14 +98,12 @@ pub(super) fn decode_inspection_result(
     }
 }
 
-impl From<InspectionResult> for pb::InspectionResult {
-    fn from(result: InspectionResult) -> Self {
-        Self {
-            passed: Some(result.passed),
-            identity_matches: Some(result.identity_matches),
-            damage: result.damage,
-            accreditation_number: result.accreditation_number,
-            battery_health_percent: result.battery_health_percent,
-        }
+pub(super) fn encode_inspection_result(result: InspectionResult) -> pb::InspectionResult {
+    pb::InspectionResult {
+        passed: Some(result.passed),
+        identity_matches: Some(result.identity_matches),
+        damage: result.damage,
+        accreditation_number: result.accreditation_number,
+        battery_health_percent: result.battery_health_percent,
     }
 }

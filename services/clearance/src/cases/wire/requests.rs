@@ -18,6 +18,7 @@ use crate::cases::service::requests::{
 };
 use crate::cases::service::requests::{ConfirmMandateRequest, RevokeMandateRequest};
 use crate::cases::store::list::CaseFilter;
+use crate::cases::wire::enums::decode_exporter_kind;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid, text_or_empty};
 
 const MAX_NAME_CHARS: usize = 200;
@@ -80,7 +81,9 @@ fn decode_reference(violations: &mut Violations, text: String) -> String {
 }
 
 fn decode_exporter(violations: &mut Violations, message: pb::Exporter) -> Option<Exporter> {
-    let kind = violations.enumeration("exporter.kind", message.kind);
+    let kind = violations
+        .enumeration("exporter.kind", message.kind)
+        .and_then(decode_exporter_kind);
     Some(Exporter {
         code: violations.credit_code("exporter.code", &message.code),
         name: violations.text("exporter.name", &message.name, MAX_NAME_CHARS),

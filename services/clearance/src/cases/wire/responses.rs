@@ -8,6 +8,12 @@ use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_rpc::wire;
 use tongguan_vocabulary::{StreamCursor, day_in_china};
 
+use super::decisions::encode_decision;
+use super::documents::encode_document;
+use super::enums::{
+    encode_correction_status, encode_decision_outcome, encode_expiry_limit, encode_exporter_kind,
+    encode_step_outcome,
+};
 use crate::cases::domain::Document;
 use crate::cases::domain::case::MandateState;
 use crate::cases::domain::case::{Case, Exporter, OverrideProposal, RetryWait, Trip};
@@ -53,67 +59,72 @@ fn encode_mandate((state, document): (MandateState, &Document)) -> pb::CaseManda
     pb::CaseMandate {
         agent_code: agent_of(document).to_owned(),
         state: state.into(),
-        document: Some(document.clone().into()),
+        document: Some(encode_document(document.clone())),
     }
 }
 
-impl From<Case> for pb::Case {
-    fn from(case: Case) -> Self {
-        let next = case.allowed_next_steps().map(encode_transition).collect();
-        let mandates = case.list_mandates().map(encode_mandate).collect();
-        let end = case.certificate.and(case.certificate_until).map(|until| {
-            // The certificate expires at midnight after its last day.
-            let last = day_in_china(until - Duration::SECOND);
-            pb::CertificateEnd {
-                last_day: encode_day(Some(last)),
-                limit: case.certificate_limit.map_or(0, i32::from),
-            }
-        });
-
-        Self {
-            missed_last_day: case.missed_last_day().is_some(),
-            odometer_history: Vec::new(),
-            case_id: case.id.to_string(),
-            vin: case.vin.to_string(),
-            destination: case.destination.to_string(),
-            exporter: Some(case.exporter.into()),
-            trip: Some(pb::Trip {
-                application_date: encode_day(case.applied_on.or(case.trip.application_date)),
-                ..case.trip.into()
-            }),
-            state: encode_state(case.state).into(),
-            next,
-            documents: case.documents.into_iter().map(Into::into).collect(),
-            decision: case.decision.map(Into::into),
-            steps: case.steps.into_iter().map(Into::into).collect(),
-            batch_id: text_or_empty(case.batch),
-            licence_number: case.licence.map_or_default(|licence| licence.number),
-            certificate_id: text_or_empty(case.certificate),
-            certificate_used: case.is_certificate_used,
-            warnings: Vec::new(),
-            exit_reported_afterwards: case.is_exit_reported_afterwards,
-            exited: encode_day(case.exit.map(|exit| exit.date)),
-            deregister_by: encode_day(case.deregister_by),
-            deregistered: encode_day(case.deregistered),
-            retry_time: case
-                .retry_wait
-                .as_ref()
-                .map(|parked| wire::timestamp(parked.retry_at)),
-            parked_because: case.retry_wait.as_ref().map(encode_retry_wait),
-            declared_facts: Some(wire::object(&case.declared)),
-            etag: case.version.to_string(),
-            version: case.version,
-            create_time: Some(wire::timestamp(case.created_at)),
-            update_time: Some(wire::timestamp(case.updated_at)),
-            r#override: case.override_proposal.map(Into::into),
-            suspended_because: case.suspended_because.unwrap_or_default(),
-            inspection_to_confirm: case.inspection_to_confirm,
-            car_findings: Vec::new(),
-            certificate_end: end,
-            mandates,
-            reference: case.reference,
-            corrections: case.corrections.into_iter().map(Into::into).collect(),
+pub(crate) fn encode_case(case: Case) -> pb::Case {
+    let next = case.allowed_next_steps().map(encode_transition).collect();
+    let mandates = case.list_mandates().map(encode_mandate).collect();
+    let end = case.certificate.and(case.certificate_until).map(|until| {
+        // The certificate expires at midnight after its last day.
+        let last = day_in_china(until - Duration::SECOND);
+        pb::CertificateEnd {
+            last_day: encode_day(Some(last)),
+            limit: case
+                .certificate_limit
+                .map_or_default(encode_expiry_limit)
+                .into(),
         }
+    });
+
+    pb::Case {
+        missed_last_day: case.missed_last_day().is_some(),
+        odometer_history: Vec::new(),
+        case_id: case.id.to_string(),
+        vin: case.vin.to_string(),
+        destination: case.destination.to_string(),
+        exporter: Some(encode_exporter(case.exporter)),
+        trip: Some(pb::Trip {
+            application_date: encode_day(case.applied_on.or(case.trip.application_date)),
+            ..encode_trip(case.trip)
+        }),
+        state: encode_state(case.state).into(),
+        next,
+        documents: case.documents.into_iter().map(encode_document).collect(),
+        decision: case.decision.map(encode_decision),
+        steps: case.steps.into_iter().map(encode_step).collect(),
+        batch_id: text_or_empty(case.batch),
+        licence_number: case.licence.map_or_default(|licence| licence.number),
+        certificate_id: text_or_empty(case.certificate),
+        certificate_used: case.is_certificate_used,
+        warnings: Vec::new(),
+        exit_reported_afterwards: case.is_exit_reported_afterwards,
+        exited: encode_day(case.exit.map(|exit| exit.date)),
+        deregister_by: encode_day(case.deregister_by),
+        deregistered: encode_day(case.deregistered),
+        retry_time: case
+            .retry_wait
+            .as_ref()
+            .map(|parked| wire::timestamp(parked.retry_at)),
+        parked_because: case.retry_wait.as_ref().map(encode_retry_wait),
+        declared_facts: Some(wire::object(&case.declared)),
+        etag: case.version.to_string(),
+        version: case.version,
+        create_time: Some(wire::timestamp(case.created_at)),
+        update_time: Some(wire::timestamp(case.updated_at)),
+        r#override: case.override_proposal.map(encode_override),
+        suspended_because: case.suspended_because.unwrap_or_default(),
+        inspection_to_confirm: case.inspection_to_confirm,
+        car_findings: Vec::new(),
+        certificate_end: end,
+        mandates,
+        reference: case.reference,
+        corrections: case
+            .corrections
+            .into_iter()
+            .map(encode_correction)
+            .collect(),
     }
 }
 
@@ -128,7 +139,7 @@ fn encode_listed_case(mut case: Case) -> pb::Case {
     }
     pb::Case {
         mandates,
-        ..case.into()
+        ..encode_case(case)
     }
 }
 
@@ -143,74 +154,64 @@ fn encode_retry_wait(parked: &RetryWait) -> Problem {
     }
 }
 
-impl From<Exporter> for pb::Exporter {
-    fn from(exporter: Exporter) -> Self {
-        Self {
-            code: exporter.code,
-            name: exporter.name,
-            kind: exporter.kind.into(),
-            filing_valid_until: encode_day(exporter.filing_valid_until),
-        }
+fn encode_exporter(exporter: Exporter) -> pb::Exporter {
+    pb::Exporter {
+        code: exporter.code,
+        name: exporter.name,
+        kind: encode_exporter_kind(exporter.kind).into(),
+        filing_valid_until: encode_day(exporter.filing_valid_until),
     }
 }
 
-impl From<Trip> for pb::Trip {
-    fn from(trip: Trip) -> Self {
-        Self {
-            application_date: encode_day(trip.application_date),
-            contract_date: encode_partial_date(trip.contract_date),
-            bill_of_lading: encode_partial_date(trip.bill_of_lading),
-            departure: encode_partial_date(trip.departure),
-            arrival: encode_partial_date(trip.arrival),
-            declaration: encode_partial_date(trip.declaration),
-            registration_at_destination: encode_partial_date(trip.registration_at_destination),
-            entry_mode: trip.entry_mode,
-            commodity_code: trip.commodity_code,
-            value_usd: trip.value_usd,
-            customs_office: trip.customs_office,
-            unique_consignment_reference: trip.consignment,
-        }
+fn encode_trip(trip: Trip) -> pb::Trip {
+    pb::Trip {
+        application_date: encode_day(trip.application_date),
+        contract_date: encode_partial_date(trip.contract_date),
+        bill_of_lading: encode_partial_date(trip.bill_of_lading),
+        departure: encode_partial_date(trip.departure),
+        arrival: encode_partial_date(trip.arrival),
+        declaration: encode_partial_date(trip.declaration),
+        registration_at_destination: encode_partial_date(trip.registration_at_destination),
+        entry_mode: trip.entry_mode,
+        commodity_code: trip.commodity_code,
+        value_usd: trip.value_usd,
+        customs_office: trip.customs_office,
+        unique_consignment_reference: trip.consignment,
     }
 }
 
-impl From<JournalEntry> for pb::Step {
-    fn from(step: JournalEntry) -> Self {
-        Self {
-            number: step.number,
-            round: step.round,
-            kind: step.kind.as_str().to_owned(),
-            outcome: step.outcome.into(),
-            input_sha256: step.input_sha256,
-            output_sha256: step.output_sha256,
-            pinned: step.pinned,
-            record_time: Some(wire::timestamp(step.at)),
-        }
+fn encode_step(step: JournalEntry) -> pb::Step {
+    pb::Step {
+        number: step.number,
+        round: step.round,
+        kind: step.kind.as_str().to_owned(),
+        outcome: encode_step_outcome(step.outcome).into(),
+        input_sha256: step.input_sha256,
+        output_sha256: step.output_sha256,
+        pinned: step.pinned,
+        record_time: Some(wire::timestamp(step.at)),
     }
 }
 
-impl From<Correction> for pb::Correction {
-    fn from(correction: Correction) -> Self {
-        Self {
-            fact: correction.fact,
-            before: correction.before,
-            after: correction.after,
-            status: correction.status.into(),
-            confirmed_by: correction.confirmed_by,
-        }
+fn encode_correction(correction: Correction) -> pb::Correction {
+    pb::Correction {
+        fact: correction.fact,
+        before: correction.before,
+        after: correction.after,
+        status: encode_correction_status(correction.status).into(),
+        confirmed_by: correction.confirmed_by,
     }
 }
 
-impl From<OverrideProposal> for pb::Override {
-    fn from(overridden: OverrideProposal) -> Self {
-        let (by, at) = overridden.confirmed.unzip();
-        Self {
-            outcome: overridden.outcome.into(),
-            reason: overridden.reason,
-            proposed_by: overridden.proposed_by,
-            propose_time: Some(wire::timestamp(overridden.proposed_at)),
-            confirmed_by: by.unwrap_or_default(),
-            confirm_time: at.map(wire::timestamp),
-        }
+fn encode_override(overridden: OverrideProposal) -> pb::Override {
+    let (by, at) = overridden.confirmed.unzip();
+    pb::Override {
+        outcome: encode_decision_outcome(overridden.outcome).into(),
+        reason: overridden.reason,
+        proposed_by: overridden.proposed_by,
+        propose_time: Some(wire::timestamp(overridden.proposed_at)),
+        confirmed_by: by.unwrap_or_default(),
+        confirm_time: at.map(wire::timestamp),
     }
 }
 

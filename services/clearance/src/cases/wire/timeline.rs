@@ -6,6 +6,7 @@ use tongguan_rpc::wire;
 
 use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
 use crate::cases::service::timeline::Timeline;
+use crate::cases::wire::decisions::encode_reason;
 
 impl From<Timeline> for pb::CarHistory {
     fn from(timeline: Timeline) -> Self {
@@ -58,11 +59,11 @@ fn encode_entry(entry: HistoryEntry) -> pb::HistoryEntry {
             "DIFFERENCE"
         }
         Observation::Hold { reason, .. } => {
-            message.reason = Some((*reason).into());
+            message.reason = Some(encode_reason(*reason));
             "HOLD"
         }
         Observation::Correction(reason) => {
-            message.reason = Some((*reason).into());
+            message.reason = Some(encode_reason(*reason));
             "CORRECTION"
         }
     };

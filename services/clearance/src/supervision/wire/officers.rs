@@ -5,6 +5,7 @@ use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::FieldFault;
 
 use crate::cases::domain::DecisionOutcome;
+use crate::cases::wire::enums::decode_decision_outcome;
 use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::wire::decode_traced_certificate_id;
 use crate::supervision::domain::RevocationReason;
@@ -89,7 +90,10 @@ pub(crate) fn decode_reopening(
 
 /// Decodes a person's decision: true for READY, false for REFUSED.
 fn decode_officer_outcome(violations: &mut Violations, outcome: i32) -> Option<bool> {
-    match violations.enumeration::<DecisionOutcome>("outcome", outcome)? {
+    match violations
+        .enumeration("outcome", outcome)
+        .and_then(decode_decision_outcome)?
+    {
         DecisionOutcome::Ready => Some(true),
         DecisionOutcome::Refused => Some(false),
         DecisionOutcome::NeedsInformation => {

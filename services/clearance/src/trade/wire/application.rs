@@ -7,6 +7,7 @@ use tongguan_vocabulary::evidence::AdmittedBy;
 
 use super::cars::encode_sale_warnings;
 use crate::cases::domain::evidence::{InspectionEvidence, VehicleEvidence};
+use crate::cases::wire::{encode_case, encode_reconciliation};
 use crate::licences::wire::encode_batch;
 use crate::trade::service::application::{Application, ApplicationCar};
 use crate::wire::text_or_empty;
@@ -50,7 +51,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
             .supervised_km()
             .filter(|km| summary.is_some_and(|vehicle| vehicle.odometer_km != Some(*km))),
         differences: case.decision.as_ref().map_or_default(|decision| {
-            pb::Reconciliation::from(decision.reconciliation.clone()).differences
+            encode_reconciliation(decision.reconciliation.clone()).differences
         }),
         days: case
             .days_since_first_registration()
@@ -86,7 +87,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
             odometer_history: encode_car_readings(disclosure.readings),
             decision: None,
             steps: Vec::new(),
-            ..case.into()
+            ..encode_case(case)
         }),
     }
 }

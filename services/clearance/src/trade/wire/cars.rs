@@ -2,21 +2,21 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_cars::evidence::encode_findings;
-use tongguan_rpc::{convert_enum, wire};
+use tongguan_rpc::wire;
 use tongguan_vocabulary::Clock;
 
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::{DocumentKind, State};
 use crate::cases::service::Page;
+use crate::cases::wire::decisions::encode_reason;
+use crate::cases::wire::encode_document;
 use crate::cases::wire::responses::encode_state;
 use crate::certificates::wire::encode_without_envelope;
 use crate::certificates::wire::warnings::encode_caveats;
 use crate::licences::domain::{Batch, OfficialNumbers};
 use crate::licences::wire::{encode_batch, encode_number_warnings};
 use crate::trade::domain::Stage;
-use crate::trade::domain::tasks::{
-    self, MissingItem, Task, TaskAction, TaskKind, TaskParty, TaskState,
-};
+use crate::trade::domain::tasks::{self, MissingItem, Task, TaskAction};
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::service::CarResult;
 use crate::trade::service::inspections::InspectionOrder;
@@ -24,24 +24,10 @@ use crate::trade::service::lists::CarPage;
 use crate::trade::service::reports::CreatedBatches;
 use crate::trade::service::views::CarView;
 use crate::trade::store::term_changes::TermChange;
+use crate::trade::wire::enums::{
+    encode_stage, encode_task_action, encode_task_kind, encode_task_party, encode_task_state,
+};
 use crate::wire::{encode_day, encode_partial_date, text_or_empty};
-
-convert_enum!(Stage, pb::Stage {
-    Preparation Inspection LicenceApplication Licensed Exited DeregistrationDue Done Refused Expired Closed
-});
-convert_enum!(TaskKind, pb::TaskKind {
-    Vehicle PoliceStatus Transfer Inspection Facts Documents Decision Licence Exit Deregistration Papers
-});
-convert_enum!(TaskState, pb::TaskState { Done ToDo Waiting Blocked NotYet });
-convert_enum!(TaskParty, pb::TaskParty {
-    Exporter InspectionBody Manufacturer Buyer Officer Customs Service
-});
-convert_enum!(TaskAction, pb::TaskAction {
-    RegisterVehicle CompleteVehicle RecordPoliceStatus RecordTransfer RequestInspection Inspect ReviewInspection StateFacts
-    AttachDocuments Submit AwaitCheck Decide ResolveObstacle FormBatch ApplyForLicence EnterLicence AwaitCertificate
-    ResolveSuspension EnterExit EnterDeregistration SettleExpiry ChangeTrip RenewLeftBehind RevisePapers AmendLicence
-    UpdateContract CorrectContract ReviseSalesContract
-});
 
 pub(crate) fn encode_results(results: Vec<CarResult>) -> pb::CarResults {
     let results = results
@@ -154,7 +140,7 @@ pub(crate) fn encode_car_page(page: CarPage, with_tasks: bool) -> pb::ListCarsRe
         .into_iter()
         .filter(|stage| *stage != Stage::Expired || page.counts.contains_key(stage))
         .map(|stage| pb::StageCount {
-            stage: stage.into(),
+            stage: encode_stage(stage).into(),
             cars: page.counts.get(&stage).copied().unwrap_or_default() as u32,
         });
 
@@ -227,7 +213,7 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         contract_number: text_or_empty(contract.map(|contract| &contract.number)),
         price: text_or_empty(terms.price),
         currency: text_or_empty(contract.map(|contract| &contract.currency)),
-        stage: view.stage.into(),
+        stage: encode_stage(view.stage).into(),
         case_state: encode_state(case.state).into(),
         next_step,
         tasks: all_tasks,
@@ -245,7 +231,7 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
             .latest_document(DocumentKind::InspectionReport)
             .filter(|_| with_tasks)
             .cloned()
-            .map(Into::into),
+            .map(encode_document),
         batch_id: text_or_empty(case.batch),
         certificate_id: certificate.certificate_id,
         certificate_state: certificate.state,
@@ -275,7 +261,11 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
             .sale
             .revision_task
             .map(|task| encode_task(&task, caller_prepares)),
-        filed_documents: view.filed_documents.into_iter().map(Into::into).collect(),
+        filed_documents: view
+            .filed_documents
+            .into_iter()
+            .map(encode_document)
+            .collect(),
         listed_price: terms.listed_price.map(|price| pb::ListedPrice {
             amount: price.amount.to_string(),
             currency: price.currency,
@@ -292,10 +282,10 @@ pub(crate) fn model_year_of(vehicle: &VehicleEvidence) -> u32 {
 
 fn encode_task(task: &Task, caller_prepares: bool) -> pb::Task {
     pb::Task {
-        kind: task.kind.into(),
-        state: task.state.into(),
-        action: task.action.map_or(0, i32::from),
-        party: task.party.map_or(0, i32::from),
+        kind: encode_task_kind(task.kind).into(),
+        state: encode_task_state(task.state).into(),
+        action: task.action.map_or_default(encode_task_action).into(),
+        party: task.party.map_or_default(encode_task_party).into(),
         due: encode_day(task.due),
         not_before: encode_day(task.not_before),
         holidays_unknown: task.holidays_unknown,
@@ -304,7 +294,7 @@ fn encode_task(task: &Task, caller_prepares: bool) -> pb::Task {
             .iter()
             .map(|requirement| encode_requirement(requirement, caller_prepares))
             .collect(),
-        reasons: task.reasons.iter().cloned().map(Into::into).collect(),
+        reasons: task.reasons.iter().cloned().map(encode_reason).collect(),
     }
 }
 
@@ -312,7 +302,7 @@ fn encode_requirement(requirement: &MissingItem, caller_prepares: bool) -> pb::R
     pb::Requirement {
         code: requirement.code.clone(),
         blocks: requirement.blocks,
-        source: requirement.source.into(),
+        source: encode_task_party(requirement.source).into(),
         caller_can_supply: caller_prepares && requirement.can_be_entered,
         fault: requirement.fault.clone(),
         not_needed_from: encode_day(requirement.not_needed_from),

@@ -12,6 +12,7 @@ use super::{decode_choice, decode_facts};
 use crate::cases::domain::{ExporterKind, Trip, checks};
 use crate::cases::service::Page;
 use crate::cases::wire::compliance::{CREDIT_STATE_PREFIX, MAX_APPRAISERS};
+use crate::cases::wire::enums::{decode_exporter_kind, encode_exporter_kind};
 use crate::trade::domain::buyer::is_same_spelling;
 use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::number_series::NumberSeries;
@@ -21,6 +22,7 @@ use crate::trade::service::contracts::{
     CompanyUpdate, CompanyView, ContractUpdate, ContractView, NewContract,
 };
 use crate::trade::service::totals::ContractTotals;
+use crate::trade::wire::enums::encode_stage;
 use crate::wire::{decode_request_id, decode_uuid, encode_day, text_or_empty};
 
 const PAYMENTS: [&str; 4] = ["letter_of_credit", "collection", "remittance", "other"];
@@ -40,7 +42,9 @@ pub(crate) fn decode_company(message: Option<pb::Company>) -> Result<CompanyUpda
 }
 
 fn decode_company_fields(violations: &mut Violations, message: &pb::Company) -> Company {
-    let kind: Option<ExporterKind> = violations.optional_enumeration("company.kind", message.kind);
+    let kind = violations
+        .optional_enumeration("company.kind", message.kind)
+        .and_then(decode_exporter_kind);
     let credit_state = violations
         .optional_enumeration::<pb::CreditState>("company.credit_state", message.credit_state)
         .map(|state| wire::enum_name(state.as_str_name(), CREDIT_STATE_PREFIX).to_lowercase());
@@ -94,7 +98,7 @@ impl From<CompanyView> for pb::Company {
             clauses: view.clauses.map(encode_clauses),
             code: company.code,
             name: company.name,
-            kind: company.kind.into(),
+            kind: encode_exporter_kind(company.kind).into(),
             filing_valid_until: encode_day(company.filing_valid_until),
             credit_state: credit_state.into(),
             unrectified_violations: company.unrectified_violations,
@@ -366,7 +370,7 @@ impl From<ContractTotals> for pb::ContractTotals {
     fn from(totals: ContractTotals) -> Self {
         let stages = Stage::ALL.into_iter().filter_map(|stage| {
             Some(pb::StageCount {
-                stage: stage.into(),
+                stage: encode_stage(stage).into(),
                 cars: *totals.stages.get(&stage)?,
             })
         });

@@ -16,12 +16,14 @@ use crate::cases::wire::paper_report::{ReportHeader, check_paper_report};
 use crate::cases::wire::requests::{decode_trip, is_commodity_code};
 use crate::licences::domain::BatchState;
 use crate::licences::service::requests::LicenceInput;
+use crate::licences::wire::decode_state_of_batch;
 use crate::trade::domain::scan::Scan;
 use crate::trade::domain::{CarTerms, ListedPrice};
 use crate::trade::service::MAX_CARS;
 use crate::trade::service::cars::{CarUpdate, NewCar};
 use crate::trade::service::inspections::InspectionBooking;
 use crate::trade::service::lists::CarQuery;
+use crate::trade::wire::enums::decode_stage;
 
 use crate::trade::service::reports::{DeregistrationReport, LicenceReport};
 use crate::trade::service::scans::ScanRequest;
@@ -377,7 +379,9 @@ pub(crate) fn decode_booking(
 
 pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery, Invalid> {
     let mut violations = Violations::default();
-    let stage = violations.optional_enumeration("stage", message.stage);
+    let stage = violations
+        .optional_enumeration("stage", message.stage)
+        .and_then(decode_stage);
     let state = violations
         .optional_enumeration::<pb::CaseState>("case_state", message.case_state)
         .and_then(|state| State::from_name(state.as_str_name().trim_start_matches("CASE_STATE_")));
@@ -423,7 +427,7 @@ pub(crate) fn decode_batch_state(number: i32) -> Result<Option<BatchState>, Inva
     let mut violations = Violations::default();
     let state = violations.optional_enumeration("state", number);
     violations.finish()?;
-    Ok(state)
+    Ok(state.and_then(decode_state_of_batch))
 }
 
 pub(crate) fn decode_licence_report(
