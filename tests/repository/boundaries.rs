@@ -95,6 +95,25 @@ fn domain_logic_crates_do_no_file_or_network_io() {
 }
 
 #[test]
+fn only_the_judge_of_clearance_makes_a_judgement() {
+    let callers: Vec<String> = all_sources()
+        .into_iter()
+        .filter(|file| file.package() != tree::CLEARANCE_DOMAIN)
+        .filter(|file| {
+            tree::find_word(&file.shipped, "JudgementInput")
+                .next()
+                .is_some()
+        })
+        .map(|file| file.path)
+        .collect();
+
+    assert_eq!(
+        callers,
+        ["services/clearance/src/cases/service/judge/judging.rs"]
+    );
+}
+
+#[test]
 fn files_start_with_a_doc_comment_and_none_is_named_mod_rs() {
     assert_no_violations(shape::check_file_shape(&all_sources()));
 }

@@ -17,7 +17,7 @@ use tongguan_rules::{FACTS, Fact};
 use tongguan_vocabulary::evidence::{Vehicle, vehicle_facts};
 
 const ATTESTED_FACTS: &str =
-    include_str!("../../services/clearance/src/cases/domain/sources/attested.rs");
+    include_str!("../../services/clearance/domain/src/cases/sources/attested.rs");
 const DOSSIER_SCHEMA: &str =
     include_str!("../../services/suite/dossiers/schema/dossier.schema.json");
 const GUIDE_FACTS: &str = include_str!("../../services/gateway/src/edge/catalogue/facts.txt");
@@ -73,7 +73,7 @@ impl RequiredPlace {
             Self::Evidence => "copy it in `convert_vehicle` of libs/cars/src/evidence/vehicle.rs",
             Self::RuleFacts => "state its fact in libs/vocabulary/src/evidence/vehicle.rs",
             Self::Attestation => {
-                "add it to services/clearance/src/cases/domain/sources/attested.rs"
+                "add it to services/clearance/domain/src/cases/sources/attested.rs"
             }
             Self::Supplier => "add it to services/gateway/src/api_docs/guide/suppliers.txt",
             Self::Label => "name it in libs/language/locales/*/facts.ftl",

@@ -3,7 +3,6 @@
 //! This feature calls no other. The others build on it, and pass their transaction to its store where they change a case.
 
 pub(crate) mod archive;
-pub mod domain;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod store;

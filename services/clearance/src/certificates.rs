@@ -2,7 +2,6 @@
 //!
 //! It may call [`cases`](crate::cases) and [`licences`](crate::licences).
 
-pub mod domain;
 pub mod fsck;
 pub(crate) mod issuer;
 pub(crate) mod keys;

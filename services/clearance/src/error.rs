@@ -11,11 +11,11 @@ use tongguan_storage as storage;
 use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
-use crate::cases::domain::case::PermissionObstacle;
-use crate::cases::domain::judgement::StaleJudgement;
-use crate::cases::domain::state_chart::IllegalTransition;
-use crate::certificates::domain::approved::ApprovedStepError;
-use crate::certificates::domain::certificate::CertificateRefusal;
+use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::cases::judgement::StaleJudgement;
+use crate::domain::cases::state_chart::IllegalTransition;
+use crate::domain::certificates::approved::ApprovedStepError;
+use crate::domain::certificates::certificate::CertificateRefusal;
 use crate::supervision::domain::OfficerActionError;
 
 /// An error of the clearance service.

@@ -13,11 +13,11 @@ use tongguan_storage::Database;
 use tongguan_vocabulary::{Invariant, InvariantViolation};
 use uuid::Uuid;
 
-use crate::cases::domain::state_chart::{
-    ANNULLABLE_STATES, REPORTS_TAKEN_BACK, STATES_OF_LATE_EXIT, State, TRANSITIONS,
-};
 use crate::cases::store::CaseStore;
 use crate::certificates::store::log::LogStore;
+use crate::domain::cases::state_chart::{
+    ANNULLABLE_STATES, REPORTS_TAKEN_BACK, STATES_OF_LATE_EXIT, State, TRANSITIONS,
+};
 use crate::error::Error;
 use store::{ChangeCounts, InvariantQueries};
 

@@ -1,8 +1,8 @@
 //! Clearance decides whether a car may leave China, and keeps its case, licence batch, single-use certificate and exit.
 
 mod buyer_links;
-pub mod cases;
-pub mod certificates;
+mod cases;
+mod certificates;
 pub mod config;
 mod error;
 #[cfg(feature = "fail-points")]
@@ -14,11 +14,14 @@ pub mod licences;
 mod lost_keys;
 mod manufacturers;
 mod metrics;
+mod named_enum;
 pub mod papers;
 mod peers;
 pub mod restored;
 mod rpc;
 mod sales;
+#[cfg(test)]
+mod samples;
 mod services;
 mod startup;
 pub mod supervision;
@@ -42,6 +45,7 @@ use tongguan_access::Access;
 use tongguan_api::clearance::v1::export_clearance_server::{self, ExportClearanceServer};
 use tongguan_api::clearance::v1::export_papers_server::{self, ExportPapersServer};
 use tongguan_api::clearance::v1::export_trade_server::{self, ExportTradeServer};
+use tongguan_clearance_domain as domain;
 use tongguan_rpc::{Channel, Routes, ServiceStartup, Tasks, local};
 use tongguan_storage::process_mark::RememberedMark;
 use tongguan_storage::{Database, Migrations};

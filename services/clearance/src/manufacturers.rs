@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use tongguan_text::Charset;
 
-use crate::cases::domain::text::normalise_text;
+use crate::domain::cases::text::normalise_text;
 use crate::error::Error;
 
 /// Normalised names from the Announcement; `None` if the operator configured no file.

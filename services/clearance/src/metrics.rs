@@ -2,8 +2,8 @@
 
 use tongguan_meters::{CLEARANCE_DURATION, DECISIONS, RULES_REFUSED, label};
 
-use crate::cases::domain::Case;
-use crate::cases::domain::decision::{Decision, DecisionOutcome, ENGINE, ReasonSeverity};
+use crate::domain::cases::Case;
+use crate::domain::cases::decision::{Decision, DecisionOutcome, ENGINE, ReasonSeverity};
 
 /// Counts a stored decision.
 pub(crate) fn record_decision(decision: &Decision) {

@@ -30,13 +30,13 @@ use silent::call_unless_silent;
 pub(crate) use trade::ChargeEstimate;
 pub(crate) use watch::{ActiveRulePack, PeerEvent};
 
-use crate::cases::domain::car_history::CarHistory;
-use crate::cases::domain::evidence::{
+use crate::config::Config;
+use crate::domain::cases::car_history::CarHistory;
+use crate::domain::cases::evidence::{
     FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
     RulesEvaluation, VehicleEvidence,
 };
-use crate::cases::domain::{Case, maintenance_printout};
-use crate::config::Config;
+use crate::domain::cases::{Case, maintenance_printout};
 use crate::manufacturers::Manufacturers;
 
 /// Largest response about many vehicles, bytes.

@@ -4,7 +4,7 @@
 
 use super::Violation;
 use super::paths::{imported_paths, module_segments};
-use super::tree::{SourceFile, line_number};
+use super::tree::{CLEARANCE_DOMAIN, SourceFile, line_number};
 
 /// The features of a service, each with the features that it may import. A feature imports only features above it.
 pub(super) type Features = &'static [(&'static str, &'static [&'static str])];
@@ -36,7 +36,7 @@ const CLEARANCE: Features = &[
 /// Returns the features of the crate in the folder `package`. A small service has none.
 pub(super) fn features_of(package: &str) -> Features {
     match package {
-        "services/clearance" => CLEARANCE,
+        "services/clearance" | CLEARANCE_DOMAIN => CLEARANCE,
         "services/gateway" => GATEWAY,
         "libs/lists" => LIST_READER,
         _ => &[],
@@ -107,7 +107,8 @@ fn check_file(source: &SourceFile, features: Features) -> Vec<Violation> {
 
     let mut violations = Vec::new();
     for path in imported_paths(source) {
-        let Some(imported) = path.segments.first() else {
+        // The rules of a feature are `domain::FEATURE`.
+        let Some(imported) = path.segments.iter().find(|segment| **segment != "domain") else {
             continue;
         };
         if imported != feature && is_feature(features, imported) && !allowed.contains(imported) {
@@ -134,6 +135,7 @@ mod tests {
         for (module, text, expected) in [
             ("stock/service.rs", "use crate::orders::Order;", 1),
             ("stock.rs", "use super::{error, orders::{A, B}};", 1),
+            ("stock/service.rs", "use crate::domain::orders::Order;", 1),
             ("stock/store.rs", "use crate::{error, stock::domain};", 0),
             ("orders/service.rs", "use crate::stock::Item;", 0),
             ("lib.rs", "use crate::{orders, stock};", 0),

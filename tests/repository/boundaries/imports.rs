@@ -1,6 +1,7 @@
 //! Checks which crate may import which: compares the dependencies in `cargo metadata` with one table.
 
 use super::Violation;
+use super::tree::CLEARANCE_DOMAIN;
 use crate::cargo::read_metadata;
 
 /// A crate of this workspace with its dependencies.
@@ -23,7 +24,12 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 27] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 28] = [
+    (
+        "clearance-domain",
+        &["certificate", "language", "papers", "rules", "vocabulary"],
+        &["tokio", "tonic", "sqlx"],
+    ),
     ("text", &[], &["tokio", "tonic", "sqlx"]),
     ("fonts", &[], &["tokio", "tonic", "sqlx"]),
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
@@ -194,10 +200,10 @@ fn check_package(package: &Package) -> Vec<Violation> {
         });
     };
 
-    let (group, crate_name) = package
-        .folder
-        .split_once('/')
-        .unwrap_or(("", package.folder.as_str()));
+    let (group, crate_name) = match package.folder.as_str() {
+        CLEARANCE_DOMAIN => ("libs", "clearance-domain"),
+        folder => folder.split_once('/').unwrap_or(("", folder)),
+    };
     let expected = if crate_name == "suite" {
         "tongguan".to_owned()
     } else {
@@ -227,7 +233,7 @@ fn check_package(package: &Package) -> Vec<Violation> {
                         // It prints a buyer's pages as one PDF.
                         | ("console", "rules" | "files" | "papers")
                         // Clearance warns of an entered value that the rules cannot read. Only destinations evaluates them.
-                        | ("clearance", "rules")
+                        | ("clearance", "rules" | "clearance-domain")
                         | ("inspection" | "clearance", "files" | "papers" | "scans")
                         | ("maintenance", "damage")
                         // Car lists are uploaded through the gateway.

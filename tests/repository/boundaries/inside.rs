@@ -3,7 +3,7 @@
 use super::Violation;
 use super::features::{Features, features_of, is_feature};
 use super::paths::{imported_paths, module_segments};
-use super::tree::{SourceFile, find_word, line_number};
+use super::tree::{CLEARANCE_DOMAIN, SourceFile, find_word, line_number};
 
 /// Frameworks, and the layers of a service that may use them.
 const FRAMEWORKS: [(&str, &[&str]); 4] = [
@@ -38,7 +38,8 @@ const LAYERS: [&str; 8] = [
 
 /// Returns the layer of a file in one of the six services; `other` for modules that only one service has.
 fn layer_of(source: &SourceFile) -> Option<&str> {
-    if !source.path.starts_with("services/") || source.path.starts_with("services/suite/") {
+    let has_no_layers = matches!(source.package(), "services/suite" | CLEARANCE_DOMAIN);
+    if !source.path.starts_with("services/") || has_no_layers {
         return None;
     }
 
@@ -199,7 +200,7 @@ pub(super) fn check_pure_crates(sources: &[SourceFile]) -> Vec<Violation> {
     for source in sources.iter().filter(|source| {
         matches!(
             source.package(),
-            "libs/rules" | "libs/certificate" | "libs/vocabulary"
+            "libs/rules" | "libs/certificate" | "libs/vocabulary" | CLEARANCE_DOMAIN
         )
     }) {
         if source.module().is_none() {

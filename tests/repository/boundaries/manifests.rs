@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use super::Violation;
-use super::tree::SourceFile;
+use super::tree::{CLEARANCE_DOMAIN, SourceFile};
 
 fn violation(place: impl Into<String>, reason: impl Into<String>) -> Violation {
     Violation {
@@ -145,7 +145,7 @@ pub(super) fn check_dependency_table(root: &Path) -> Vec<Violation> {
             .into_iter()
             .map(move |name| format!("{group}/{name}"))
     });
-    for folder in folders.chain(["tests".to_owned()]) {
+    for folder in folders.chain([CLEARANCE_DOMAIN, "tests"].map(str::to_owned)) {
         let path = format!("{folder}/Cargo.toml");
         // `libs/clients` contains other languages and no Cargo.toml. A tool copies the versions into `libs/unified-features`.
         if !root.join(&path).exists() || folder == "libs/unified-features" {

@@ -3,6 +3,9 @@
 use std::fs;
 use std::path::Path;
 
+/// The rules of clearance: the one crate that lies inside the folder of another.
+pub(super) const CLEARANCE_DOMAIN: &str = "services/clearance/domain";
+
 /// One Rust file.
 pub(super) struct SourceFile {
     /// Path from the root, with `/`.
@@ -35,6 +38,8 @@ impl SourceFile {
     pub(super) fn package(&self) -> &str {
         let depth = if self.path.starts_with("tests/") {
             1
+        } else if self.path.starts_with(CLEARANCE_DOMAIN) {
+            3
         } else {
             2
         };

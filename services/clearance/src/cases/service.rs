@@ -27,17 +27,17 @@ use tongguan_storage::StreamWatch;
 use tongguan_vocabulary::{Clock, Country, FieldFault, Ids, StreamCursor, Vin};
 use uuid::Uuid;
 
-use crate::cases::domain::case::{
-    DeclaredFacts, Exporter, MAX_FACTS_OF_CAR, Trip, has_room_for_facts,
-};
-use crate::cases::domain::reconcile::{Reconciliation, reconcile_sources};
-use crate::cases::domain::{Case, Document, DocumentKind, checks, facts};
 use crate::cases::store::events::EventRow;
 use crate::cases::store::exports::ExportGate;
 use crate::cases::store::list::CaseFilter;
 use crate::cases::store::write::withdraw_unless_in_batch;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext};
 use crate::config::Config;
+use crate::domain::cases::case::{
+    DeclaredFacts, Exporter, MAX_FACTS_OF_CAR, Trip, has_room_for_facts,
+};
+use crate::domain::cases::reconcile::{Reconciliation, reconcile_sources};
+use crate::domain::cases::{Case, Document, DocumentKind, checks, facts};
 use crate::error::Error;
 use crate::peers::PeerClients;
 use callers::Callers;

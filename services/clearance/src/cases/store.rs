@@ -49,8 +49,8 @@ use tongguan_storage::{Database, IdempotentRequest, Result, build_query, chunks,
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 use uuid::Uuid;
 
-use super::domain::sale::CaseOutline;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
+use crate::domain::cases::sale::CaseOutline;
 use crate::error::Error;
 use case::{AuditEntry, TrackedCase, lock_case};
 use case_write::CaseWrite;

@@ -17,7 +17,6 @@ use tongguan_certificate::{
 };
 use tongguan_rpc::Tasks;
 
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::keys::{IssuerKey, IssuerKeys};
 use crate::certificates::knowledge::Knowledge;
 use crate::certificates::store::IssuedCertificate;
@@ -25,6 +24,7 @@ use crate::certificates::store::issue::LogSigningContext;
 use crate::certificates::store::log::{self, LogStore};
 use crate::certificates::witnesses::Witnesses;
 use crate::config::Config;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 pub(crate) use bundle::trusted_roots;
 use bundle::{

@@ -37,15 +37,15 @@ use tongguan_certificate::{
 use tongguan_vocabulary::{Clock, Ids};
 use uuid::Uuid;
 
-use crate::cases::domain::Case;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::store::CaseStore;
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::issuer::{Issuer, SignedStatusList};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
 use crate::config::Config;
+use crate::domain::cases::Case;
+use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::error::Error;
 use crate::licences::store::LicenceStore;
 use crate::peers::PeerClients;

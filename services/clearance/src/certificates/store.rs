@@ -28,16 +28,16 @@ use tongguan_storage::{
 use tongguan_vocabulary::{PartialDate, Tenant, day_in_china};
 use uuid::Uuid;
 
-use crate::cases::domain::Case;
-use crate::cases::domain::current_judgement::CurrentJudgement;
 use crate::cases::store::case::{TrackedCase, lock_case};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, SavedCertificate, answer_once};
-use crate::certificates::domain::car::{Arrival, BorderRecord, CarComparison};
-use crate::certificates::domain::caveats::Caveats;
-use crate::certificates::domain::certificate::CertificateState;
+use crate::domain::cases::Case;
+use crate::domain::cases::current_judgement::CurrentJudgement;
+use crate::domain::certificates::car::{Arrival, BorderRecord, CarComparison};
+use crate::domain::certificates::caveats::Caveats;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::failpoints::transaction;
 

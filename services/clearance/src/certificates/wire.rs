@@ -18,7 +18,6 @@ use tongguan_rpc::{Invalid, Violations, tag_trace, wire};
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
-use crate::certificates::domain::certificate::{CertificateState, Reservation};
 use crate::certificates::issuer::SignedStatusList;
 use crate::certificates::service::check::CustomsCheckResult;
 use crate::certificates::service::requests::{
@@ -26,6 +25,7 @@ use crate::certificates::service::requests::{
 };
 use crate::certificates::service::{Certificates, CustomsInput};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::certificates::certificate::{CertificateState, Reservation};
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::wire::encode_number_warnings;
 use crate::wire::numbers::decode_declaration_number;

@@ -7,8 +7,8 @@ use tongguan_vocabulary::FieldFault;
 use tonic::{Code, Status};
 
 use super::Error;
-use crate::cases::domain::case::PermissionObstacle;
-use crate::certificates::domain::certificate::CertificateRefusal;
+use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::certificates::certificate::CertificateRefusal;
 
 impl Error {
     /// The gRPC code, and the reason in the public catalogue.

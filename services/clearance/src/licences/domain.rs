@@ -12,11 +12,11 @@ use tongguan_vocabulary::{Country, FieldFault, Vin, latest_licence_end_date};
 use uuid::Uuid;
 
 pub use self::warnings::{BatchWarning, OfficialNumbers, Shipment};
-use crate::cases::domain::after_sales_letter;
-use crate::cases::domain::case::Case;
-use crate::cases::domain::document::DocumentKind;
-use crate::cases::domain::named_enum::named_enum;
-use crate::cases::domain::state_chart::State;
+use crate::domain::cases::after_sales_letter;
+use crate::domain::cases::case::Case;
+use crate::domain::cases::document::DocumentKind;
+use crate::domain::cases::state_chart::State;
+use crate::named_enum::named_enum;
 
 /// Maximum number of vehicles on one licence.
 pub const MAX_VEHICLES: usize = 20;

@@ -17,11 +17,11 @@ use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
-use crate::cases::domain::{Case, State};
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::{AuditEvent, CaseStore};
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::LicenceStore;

@@ -15,11 +15,11 @@ use tongguan_storage::{
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use crate::cases::domain::Case;
 use crate::cases::store::case::{AuditEntry, TrackedCase, lock_cases};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::write::write_cases;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, answer_once};
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 

@@ -6,8 +6,8 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::{Clock, FieldFault, Vin};
 use uuid::Uuid;
 
-use crate::cases::domain::Case;
 use crate::cases::wire::encode_case;
+use crate::domain::cases::Case;
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::domain::{Batch, BatchState, BatchWarning, LicenceScheduleLine, MAX_VEHICLES};
 use crate::licences::service::requests::{

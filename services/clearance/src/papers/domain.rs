@@ -20,8 +20,8 @@ use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
 use self::values::AFTER_SALES;
-use crate::cases::domain::case::Case;
-use crate::cases::domain::document::{
+use crate::domain::cases::case::Case;
+use crate::domain::cases::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
 };
 use crate::trade::domain::buyer::BuyerId;

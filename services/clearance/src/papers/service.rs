@@ -23,13 +23,13 @@ use tongguan_papers::ConfiguredLibrary;
 use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
-use crate::cases::domain::Case;
 use crate::cases::service::callers::{Callers, RecordId};
 use crate::cases::service::document_files::DocumentFiles;
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_may_prepare_case, ensure_visible};
 use crate::cases::store::CaseStore;
 use crate::cases::store::document_files::DocumentFileStore;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::licences::service::Licences;

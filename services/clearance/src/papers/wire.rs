@@ -12,8 +12,8 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::{Clock, FieldFault, Vin};
 use uuid::Uuid;
 
-use crate::cases::domain::document::ServiceOutlet;
 use crate::cases::wire::document_files::decode_hash;
+use crate::domain::cases::document::ServiceOutlet;
 use crate::licences::wire::encode_batch;
 use crate::papers::service::PaperSelection;
 use crate::papers::service::codes::{CommodityCodeProposals, CommodityCodeQuery};

@@ -5,7 +5,7 @@ use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_rpc::PeerError;
 
 use super::{PeerClients, map_peer_error};
-use crate::cases::domain::stop_order::{StopOrder, StopOrderKind};
+use crate::domain::cases::stop_order::{StopOrder, StopOrderKind};
 
 impl PeerClients {
     /// Gives the register the current state of a stop order. Repeating the call changes nothing.

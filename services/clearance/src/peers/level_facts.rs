@@ -6,7 +6,7 @@ use tongguan_api::destinations::v1::EvaluateRequest;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
-use crate::cases::domain::sources::{ATTESTED_FACT, DOCUMENTED_FACT};
+use crate::domain::cases::sources::{ATTESTED_FACT, DOCUMENTED_FACT};
 
 /// True if an older rules service refused a request because it does not know the facts `case.attested` and `case.documented`.
 pub(super) fn are_source_level_facts_rejected(status: &Status) -> bool {

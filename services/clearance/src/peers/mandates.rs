@@ -6,8 +6,8 @@ use tongguan_rpc::PeerError;
 use tongguan_vocabulary::Tenant;
 
 use super::{PeerClients, map_peer_error};
-use crate::cases::domain::Case;
-use crate::cases::domain::mandate::{agent_of, find_period};
+use crate::domain::cases::Case;
+use crate::domain::cases::mandate::{agent_of, find_period};
 use crate::wire::encode_day;
 
 impl PeerClients {

@@ -6,10 +6,10 @@ use tongguan_api::maintenance::v1 as pb;
 use tongguan_cars::evidence;
 use tongguan_rpc::wire;
 
-use crate::cases::domain::Case;
-use crate::cases::domain::car_history::readings::SettledReadings;
-use crate::cases::domain::document::Document;
-use crate::cases::domain::evidence::GatheredEvidence;
+use crate::domain::cases::Case;
+use crate::domain::cases::car_history::readings::SettledReadings;
+use crate::domain::cases::document::Document;
+use crate::domain::cases::evidence::GatheredEvidence;
 
 /// Builds the request for a car's repair records, with the odometer readings known so far. The case serves as the exporter's
 /// consent.

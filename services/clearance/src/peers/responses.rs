@@ -9,7 +9,7 @@ use tongguan_vocabulary::stored_text::join_refused_field;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
-use crate::cases::domain::evidence::{
+use crate::domain::cases::evidence::{
     MarketVerdict, MissingFact, NeededDocument, RuleReason, RulesEvaluation,
 };
 

@@ -7,8 +7,8 @@ use tongguan_rpc::{PeerError, wire};
 use tongguan_vocabulary::Tenant;
 
 use super::{PeerClients, map_peer_error};
-use crate::cases::domain::decision::RulePackReference;
-use crate::cases::domain::evidence::{FactMap, RuleReason};
+use crate::domain::cases::decision::RulePackReference;
+use crate::domain::cases::evidence::{FactMap, RuleReason};
 
 impl PeerClients {
     /// Fills in the texts of reasons that were stored as codes, by evaluating the facts again with the same versions of the rule

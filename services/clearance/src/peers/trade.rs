@@ -9,8 +9,8 @@ use tongguan_rpc::{PeerError, wire};
 use tongguan_vocabulary::{Country, Tenant};
 
 use super::{MAX_RESPONSE_BYTES, PeerClients, build_evaluate_request, map_peer_error};
-use crate::cases::domain::Case;
-use crate::cases::domain::evidence::{FactMap, RulesEvaluation};
+use crate::domain::cases::Case;
+use crate::domain::cases::evidence::{FactMap, RulesEvaluation};
 
 pub(crate) struct PrintedReport {
     pub(crate) file_name: String,

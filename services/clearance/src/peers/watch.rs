@@ -15,7 +15,7 @@ use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{StreamCursor, Tenant};
 
 use super::{PeerClients, call_unless_silent, map_peer_error};
-use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
+use crate::domain::cases::peer_events::{AffectedCases, PeerEventStream};
 
 /// An event from a peer, and the cursor that resumes the stream after it.
 pub(crate) struct PeerEvent {

@@ -15,10 +15,10 @@ use uuid::Uuid;
 
 use super::store::{ChangedSale, SaleChange, SaleStore, SaleWrite};
 use crate::buyer_links::service::BuyerLinks;
-use crate::cases::domain::calendar::GuardedTime;
-use crate::cases::domain::{Event, State, state_chart};
 use crate::cases::service::rights::ensure_exporter_of_record;
-use crate::certificates::domain::standing::{Standing, StandingInput, find_standing};
+use crate::domain::cases::calendar::GuardedTime;
+use crate::domain::cases::{Event, State, state_chart};
+use crate::domain::certificates::standing::{Standing, StandingInput, find_standing};
 use crate::error::Error;
 use crate::papers::service::Papers;
 use crate::supervision::service::officers::Officers;

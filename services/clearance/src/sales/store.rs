@@ -8,13 +8,13 @@ use tongguan_vocabulary::Ids;
 use uuid::Uuid;
 
 use crate::buyer_links::store::end_links_of_case;
-use crate::cases::domain::sale::SoldCars;
-use crate::cases::domain::{Case, State};
 use crate::cases::store::case::lock_case;
 use crate::cases::store::file_owners::move_file_owners;
 use crate::cases::store::sales::{lock_sales, record_corrected_vin};
 use crate::cases::store::write::{withdraw_unless_in_batch, write_case};
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext};
+use crate::domain::cases::sale::SoldCars;
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 use crate::licences::store::removal::remove_cases_from_batch;
 use crate::supervision::domain::OfficerAction;

@@ -22,9 +22,6 @@ use uuid::Uuid;
 
 use tongguan_storage as storage;
 
-use crate::cases::domain::calendar::start_of_day_in_china;
-use crate::cases::domain::compliance::RecordedComplianceStatus;
-use crate::cases::domain::exit::DeregistrationScore;
 use crate::cases::service::Page;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::rights::{
@@ -34,6 +31,9 @@ use crate::cases::store::CaseStore;
 use crate::cases::store::officer_accesses::{AuthorityStore, OfficerAccess};
 use crate::cases::store::owning_tenant::RecordOwner;
 use crate::config::Config;
+use crate::domain::cases::calendar::start_of_day_in_china;
+use crate::domain::cases::compliance::RecordedComplianceStatus;
+use crate::domain::cases::exit::DeregistrationScore;
 use crate::error::Error;
 use crate::supervision::store::{
     DeregistrationCounts, ExportCount, OverrideAuditLine, RecentlyRegisteredCar, SupervisionScope,

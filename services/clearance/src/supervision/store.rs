@@ -15,9 +15,9 @@ use tongguan_storage::{
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use crate::cases::domain::Document;
 use crate::cases::store::CaseStore;
 use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
+use crate::domain::cases::Document;
 
 /// The limits of a supervision query.
 #[derive(Debug, Clone, Copy)]

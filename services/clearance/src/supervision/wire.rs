@@ -11,11 +11,11 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_storage::outbox::StoredEvent;
 use tongguan_vocabulary::{FieldFault, PartialDate};
 
-use crate::cases::domain::DocumentKind;
 use crate::cases::service::Page;
 use crate::cases::store::officer_accesses::OfficerAccess;
 use crate::cases::wire::responses::encode_state;
 use crate::cases::wire::{encode_compliance_status, encode_document};
+use crate::domain::cases::DocumentKind;
 use crate::supervision::service::{
     ExportFigures, ExporterRecord, OfficerAccessPage, SupervisionQuery, month_bounds,
 };

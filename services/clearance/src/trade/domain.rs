@@ -29,14 +29,14 @@ use self::entered::EnteredValues;
 use self::kept_terms::KeptTerms;
 use self::number_series::NumberSeries;
 pub use self::price::{Price, PriceError};
-use crate::cases::domain::case::{
+use crate::domain::cases::case::{
     Case, DeclaredFacts, Exporter, ExporterKind, Trip, is_about_sale,
 };
-use crate::cases::domain::current_judgement::{CurrentContract, PlannedTrip};
-use crate::cases::domain::evidence::VehicleEvidence;
-use crate::cases::domain::named_enum::named_enum;
-use crate::cases::domain::state_chart::State;
-use crate::cases::domain::text::normalise_text;
+use crate::domain::cases::current_judgement::{CurrentContract, PlannedTrip};
+use crate::domain::cases::evidence::VehicleEvidence;
+use crate::domain::cases::state_chart::State;
+use crate::domain::cases::text::normalise_text;
+use crate::named_enum::named_enum;
 
 /// From this many days before its deadline, a deregistration counts as due.
 pub const DEREGISTRATION_NOTICE_DAYS: i64 = 30;

@@ -24,7 +24,6 @@ use tongguan_vocabulary::{Clock, Ids, Tenant, Vin};
 use uuid::Uuid;
 
 use super::domain::warning::SaleWarning;
-use crate::cases::domain::State;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
@@ -35,6 +34,7 @@ use crate::cases::store::CaseStore;
 use crate::cases::store::document_files::DocumentFileStore;
 use crate::certificates::service::Certificates;
 use crate::certificates::store::CertificateStore;
+use crate::domain::cases::State;
 use crate::error::Error;
 use crate::licences::service::Licences;
 use crate::peers::PeerClients;

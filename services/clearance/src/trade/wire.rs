@@ -13,8 +13,8 @@ use pbjson_types::Struct;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::FieldFault;
 
-use crate::cases::domain::DeclaredFacts;
 use crate::cases::wire::requests::decode_declared_facts;
+use crate::domain::cases::DeclaredFacts;
 use crate::trade::service::PageRequest;
 
 pub(crate) fn decode_page(token: String, size: i32) -> PageRequest {

@@ -1,10 +1,10 @@
 //! A claimed case between the steps that gather its evidence.
 
-use crate::cases::domain::{Case, Event, State};
 use crate::cases::service::judge::evidence_set::EvidenceSet;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::case::AuditEntry;
 use crate::cases::store::work::{CaseUpdate, ClaimAction, ClaimedCase};
+use crate::domain::cases::{Case, Event, State};
 use crate::error::Error;
 
 /// A case whose evidence is being gathered.

@@ -14,8 +14,8 @@ use tongguan_storage::losses;
 use tongguan_vocabulary::{StreamCursor, Tenant};
 
 use super::Worker;
-use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
 use crate::cases::store::follow::CONFIRMING_OWNER;
+use crate::domain::cases::peer_events::{AffectedCases, PeerEventStream};
 use crate::error::Error;
 use crate::failpoints::with_fail_points;
 use crate::peers::{ActiveRulePack, PeerEvent};

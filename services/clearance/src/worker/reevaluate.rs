@@ -6,11 +6,11 @@ use time::Date;
 use tongguan_vocabulary::Tenant;
 
 use super::Worker;
-use crate::cases::domain::judgement::CaseStamp;
-use crate::cases::domain::{Case, State};
 use crate::cases::service::judge::current_evidence::{CurrentEvidence, PackDigests};
 use crate::cases::service::judge::judging::{JudgedCase, Purpose};
 use crate::cases::store::work::ClaimedCase;
+use crate::domain::cases::judgement::CaseStamp;
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 
 impl Worker {

@@ -3,19 +3,19 @@
 use tongguan_vocabulary::Tenant;
 
 use super::Worker;
-use crate::cases::domain::calendar::GuardedTime;
-use crate::cases::domain::decision::{ChangeAfterDecision, ENGINE};
-use crate::cases::domain::journal::{StepKind, StepOutcome};
-use crate::cases::domain::judgement::Approval;
-use crate::cases::domain::{Case, Event, State, correction};
 use crate::cases::service::judge::evidence_set::EvidenceSet;
 use crate::cases::service::judge::judging::JudgedCase;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::work::{CaseUpdate, ClaimAction};
-use crate::certificates::domain::certificate::CertificateState;
-use crate::certificates::domain::standing::{Standing, StandingInput, find_standing};
+use crate::domain::cases::calendar::GuardedTime;
+use crate::domain::cases::decision::{ChangeAfterDecision, ENGINE};
+use crate::domain::cases::journal::{StepKind, StepOutcome};
+use crate::domain::cases::judgement::Approval;
+use crate::domain::cases::{Case, Event, State, correction};
+use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::certificates::standing::{Standing, StandingInput, find_standing};
 use crate::error::Error;
 
 /// What is left to do for a case whose standing is stored.

@@ -9,15 +9,15 @@ use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Worker;
 use super::case_in_progress::CaseInProgress;
-use crate::cases::domain::Case;
-use crate::cases::domain::evidence::{
-    InspectionHistory, MaintenanceEvidence, RulesEvaluation, VehicleEvidence,
-};
-use crate::cases::domain::journal::{StepKind, StepOutcome};
-use crate::cases::domain::reconcile::reconcile_sources;
-use crate::cases::domain::sandbox::{self, ForcedState};
 use crate::cases::service::judge::evidence_set::{EvidenceSet, StepOutput};
 use crate::cases::service::judge::screening::ScreeningRecords;
+use crate::domain::cases::Case;
+use crate::domain::cases::evidence::{
+    InspectionHistory, MaintenanceEvidence, RulesEvaluation, VehicleEvidence,
+};
+use crate::domain::cases::journal::{StepKind, StepOutcome};
+use crate::domain::cases::reconcile::reconcile_sources;
+use crate::domain::cases::sandbox::{self, ForcedState};
 use crate::error::Error;
 
 /// Concurrent evaluations for one tenant. The rules service records concurrent ones in one commit.

@@ -4,16 +4,16 @@ use time::Date;
 use tongguan_vocabulary::day_in_china;
 
 use super::Worker;
-use crate::cases::domain::Case;
-use crate::cases::domain::decision::ChangeAfterDecision;
-use crate::cases::domain::ground::Ground;
-use crate::cases::domain::judgement::{Approval, CaseStamp};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::claim::CaseClaim;
-use crate::certificates::domain::approved;
 use crate::certificates::service::exits::find_doubt_about_exit;
 use crate::certificates::service::standing::suspend_certificate;
 use crate::certificates::store::{CertificateChange, IssuedCertificate};
+use crate::domain::cases::Case;
+use crate::domain::cases::decision::ChangeAfterDecision;
+use crate::domain::cases::ground::Ground;
+use crate::domain::cases::judgement::{Approval, CaseStamp};
+use crate::domain::certificates::approved;
 use crate::error::Error;
 
 impl Worker {

@@ -14,22 +14,22 @@ use uuid::Uuid;
 
 use super::certify::CertifiableCase;
 use super::{Worker, expire_reservation_or_certificate};
-use crate::cases::domain::case::OverrideProposal;
-use crate::cases::domain::decision::{ChangeAfterDecision, DecisionOutcome};
-use crate::cases::domain::ground::Ground;
-use crate::cases::domain::judgement::Approval;
-use crate::cases::domain::judgement::CaseStamp;
-use crate::cases::domain::reconcile::tests::sample_case;
-use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::case::TrackedCase;
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::{AuditEvent, CaseChange, ChangeContext};
-use crate::certificates::domain::certificate::{CertificateState, Reservation};
 use crate::certificates::store::IssuedCertificate;
 use crate::certificates::store::tests::issued_certificate;
 use crate::config::Config;
+use crate::domain::cases::case::OverrideProposal;
+use crate::domain::cases::decision::{ChangeAfterDecision, DecisionOutcome};
+use crate::domain::cases::evidence::GatheredEvidence;
+use crate::domain::cases::ground::Ground;
+use crate::domain::cases::judgement::{JudgementInput, judge_car};
+use crate::domain::cases::{Case, Event, State};
+use crate::domain::certificates::certificate::{CertificateState, Reservation};
 use crate::error::Error;
 use crate::peers::Peers;
+use crate::samples::sample_case;
 use crate::services::Services;
 
 /// A worker without running tasks, whose peers do not answer.
@@ -108,10 +108,18 @@ async fn a_case_whose_certificate_cannot_be_created_waits_until_its_lease_ends()
     };
     let (claim, tracked) = store_and_claim(&worker, &undecided).await;
 
+    let judgement = judge_car(&JudgementInput {
+        tenant: &claim.tenant,
+        case: &undecided,
+        gathered: &GatheredEvidence::default(),
+        blocker: None,
+        rules: None,
+        day: noon().date(),
+    });
     let batch = vec![CertifiableCase {
         claim,
         tracked,
-        approval: Approval::for_test(&undecided, Vec::new()),
+        approval: judgement.approve(&undecided).unwrap(),
         expires_at: noon() + Duration::DAY,
     }];
     assert_eq!(worker.issue_batch_or_individually(batch).await, 0);
@@ -234,31 +242,6 @@ async fn late_review_does_not_undo_a_reinstatement() {
             "{reason}"
         );
     }
-}
-
-#[test]
-fn evidence_of_an_earlier_version_may_only_judge_a_valid_certificate() {
-    let case = |version, state, suspended_because: Option<&str>| Case {
-        version,
-        state,
-        certificate: (state == State::Certified).then(Uuid::nil),
-        suspended_because: suspended_because.map(str::to_owned),
-        ..sample_case()
-    };
-    let ready = |version| case(version, State::Ready, None);
-    let valid = |version| case(version, State::Certified, None);
-    let suspended = |version| case(version, State::Certified, Some("stolen"));
-    let fits =
-        |earlier: &Case, case: &Case| CaseStamp::of(earlier).ensure_evidence_fits(case).is_ok();
-
-    assert!(fits(&ready(1), &ready(1)));
-    assert!(fits(&suspended(1), &suspended(1)));
-    assert!(fits(&valid(1), &valid(2)));
-
-    assert!(!fits(&ready(1), &ready(2)));
-    assert!(!fits(&ready(1), &valid(2)));
-    assert!(!fits(&valid(1), &suspended(2)));
-    assert!(!fits(&suspended(1), &valid(2)));
 }
 
 #[test]

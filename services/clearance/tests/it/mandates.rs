@@ -1,7 +1,7 @@
 //! Mandates: an agent prepares cases only with a mandate, and cannot submit them even then.
 
 use tongguan_api::clearance::v1 as pb;
-use tongguan_clearance::cases::domain::case::MandateHistory;
+use tongguan_clearance_domain::cases::case::MandateHistory;
 use tongguan_storage::{Database, execute};
 use tongguan_testkit::on_every_database;
 use tonic::{Code, Status};

@@ -10,8 +10,8 @@ mod walk;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use stateright::{Checker as _, Expectation, HasDiscoveries, Model, Property};
-use tongguan_clearance::cases::domain::{DecisionOutcome, State};
-use tongguan_clearance::certificates::domain::certificate::CertificateState;
+use tongguan_clearance_domain::cases::{DecisionOutcome, State};
+use tongguan_clearance_domain::certificates::certificate::CertificateState;
 
 use state::{CommitPart, ModelAction, ModelState, SIBLING_CERTIFICATE, WorkerId, WriteGuards};
 

@@ -5,9 +5,9 @@ use tongguan_vocabulary::Tenant;
 
 use super::BuyerLinks;
 use crate::buyer_links::store::BuyerLink;
-use crate::cases::domain::Case;
-use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::service::findings::evidence_for_exporter;
+use crate::domain::cases::Case;
+use crate::domain::cases::evidence::GatheredEvidence;
 use crate::error::Error;
 use crate::papers::service::print::PaperFile;
 use crate::trade::service::Car;

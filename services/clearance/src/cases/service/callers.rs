@@ -11,10 +11,10 @@ use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
 
 use super::no_authority::TenantsWithoutAuthority;
-pub(crate) use crate::cases::domain::RecordId;
 use crate::cases::store::officer_accesses::AuthorityStore;
 use crate::cases::store::{CaseStore, ChangeContext};
 use crate::config::Config;
+pub(crate) use crate::domain::cases::RecordId;
 use crate::error::Error;
 
 /// Says in whose name, in which tenant and with which view of the cases a caller acts. Every use case asks it.

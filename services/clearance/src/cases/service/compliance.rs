@@ -5,7 +5,7 @@ use tongguan_access::Caller;
 use super::Cases;
 use super::requests::RecordComplianceRequest;
 use super::rights::ensure_exporter_of_record;
-use crate::cases::domain::compliance::RecordedComplianceStatus;
+use crate::domain::cases::compliance::RecordedComplianceStatus;
 use crate::error::Error;
 
 impl Cases {

@@ -18,11 +18,11 @@ use super::Cases;
 use super::callers::Callers;
 use super::rights::{ensure_may_prepare_case, ensure_may_read_files, may_see_company};
 use crate::cases::archive::{self, DocumentArchive};
-use crate::cases::domain::Case;
 use crate::cases::store::document_files::{
     DocumentFile, DocumentFileStore, EncryptedFile, FileId, content_to_column,
 };
 use crate::config::Config;
+use crate::domain::cases::Case;
 use crate::error::Error;
 
 /// A larger file counts as two uploads.

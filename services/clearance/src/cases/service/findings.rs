@@ -6,10 +6,10 @@ use tongguan_vocabulary::evidence::{CarReading, OtherReports};
 use super::Cases;
 use super::judge::car_history::HistoryUse;
 use super::judge::current_evidence::AvailableEvidence;
-use crate::cases::domain::Case;
-use crate::cases::domain::car_history::CarHistory;
-use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
-use crate::cases::domain::findings::disclose_findings;
+use crate::domain::cases::Case;
+use crate::domain::cases::car_history::CarHistory;
+use crate::domain::cases::evidence::{CarFinding, GatheredEvidence};
+use crate::domain::cases::findings::disclose_findings;
 use crate::error::Error;
 
 /// The facts about a car that every reader of its case is told.

@@ -13,9 +13,9 @@ use super::rights::{
     Relation, ensure_exporter_of_record, ensure_may_prepare_case, ensure_may_prepare_for,
     ensure_visible, needs_mandate,
 };
-use crate::cases::domain::{Case, Document, DocumentKind, Event, state_chart};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::mandates::UnpublishedMandate;
+use crate::domain::cases::{Case, Document, DocumentKind, Event, state_chart};
 use crate::error::Error;
 
 /// Adds a document to a case, in place of the one that it `replaces`. An agent's mandate holds at once only on a case that the

@@ -5,8 +5,8 @@ use tongguan_vocabulary::Vin;
 
 use super::Cases;
 use super::rights::ensure_exporter_of_record;
-use crate::cases::domain::{Case, Event};
 use crate::cases::store::AuditEvent;
+use crate::domain::cases::{Case, Event};
 use crate::error::Error;
 
 const REASON: &str = "another exporter holds the car, and has opened a case for it";

@@ -7,7 +7,7 @@ use tongguan_access::Caller;
 use tongguan_vocabulary::Tenant;
 
 use super::callers::Callers;
-use crate::cases::domain::authorities::Authorities;
+use crate::domain::cases::authorities::Authorities;
 use crate::error::Error;
 
 /// How often the declarations that other replicas stored are read.

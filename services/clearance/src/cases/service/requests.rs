@@ -3,8 +3,8 @@
 use uuid::Uuid;
 
 use super::NewCaseData;
-use crate::cases::domain::Document;
-use crate::cases::domain::compliance::{ClearedValues, ComplianceStatus};
+use crate::domain::cases::Document;
+use crate::domain::cases::compliance::{ClearedValues, ComplianceStatus};
 
 /// Opens a case, or only checks that it can be opened.
 pub(crate) struct OpenCaseRequest {

@@ -8,9 +8,9 @@ use tongguan_access::{Caller, Role};
 use uuid::Uuid;
 
 use super::callers::Callers;
-use crate::cases::domain::mandate::{self, agent_of};
-use crate::cases::domain::reconcile::Reconciliation;
-use crate::cases::domain::{Case, Document};
+use crate::domain::cases::mandate::{self, agent_of};
+use crate::domain::cases::reconcile::Reconciliation;
+use crate::domain::cases::{Case, Document};
 use crate::error::Error;
 
 /// How a caller stands to a case.

@@ -7,9 +7,9 @@ use tongguan_vocabulary::Tenant;
 
 use super::Cases;
 use super::rights::redact_case;
-use crate::cases::domain::Case;
-use crate::cases::domain::decision::Decision;
-use crate::cases::domain::evidence::{FactMap, RuleReason};
+use crate::domain::cases::Case;
+use crate::domain::cases::decision::Decision;
+use crate::domain::cases::evidence::{FactMap, RuleReason};
 
 /// Number of decisions processed concurrently.
 const MAX_CONCURRENT: usize = 8;

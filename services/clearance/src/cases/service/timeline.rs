@@ -8,12 +8,12 @@ use super::callers::{Callers, RecordId};
 use super::findings::evidence_for_exporter;
 use super::judge::car_history::HistoryUse;
 use super::rights::{Relation, withhold_text_about_batch};
-use crate::cases::domain::Case;
-use crate::cases::domain::car_history::CarHistory;
-use crate::cases::domain::car_history::timeline::COMPARED;
-use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
-use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::store::owning_tenant::RecordOwner;
+use crate::domain::cases::Case;
+use crate::domain::cases::car_history::CarHistory;
+use crate::domain::cases::car_history::timeline::COMPARED;
+use crate::domain::cases::car_history::timeline::{HistoryEntry, Observation};
+use crate::domain::cases::evidence::GatheredEvidence;
 use crate::error::Error;
 
 /// The history of a car for one reader.

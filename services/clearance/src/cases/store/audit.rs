@@ -13,8 +13,8 @@ use super::case_write::CaseWrite;
 use super::officer_accesses::OfficerAccess;
 use super::subscribers::Subscribers;
 use super::{ChangeContext, STREAM};
-use crate::cases::domain::decision::ReasonSeverity;
-use crate::cases::domain::{Case, State};
+use crate::domain::cases::decision::ReasonSeverity;
+use crate::domain::cases::{Case, State};
 
 /// The payload of an event: the fields that its audit line lacks.
 #[derive(Serialize)]

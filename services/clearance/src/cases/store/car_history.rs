@@ -10,10 +10,10 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use super::file_owners::realm_of;
-use crate::cases::domain::Case;
-use crate::cases::domain::border_record::{BorderRecord, CarComparison};
-use crate::cases::domain::car_history::timeline::{NOTABLE_STEPS, OTHER_STEPS, RETURNED};
-use crate::cases::domain::car_history::{CaseStep, CustomsDifference, CustomsReading, VinRecords};
+use crate::domain::cases::Case;
+use crate::domain::cases::border_record::{BorderRecord, CarComparison};
+use crate::domain::cases::car_history::timeline::{NOTABLE_STEPS, OTHER_STEPS, RETURNED};
+use crate::domain::cases::car_history::{CaseStep, CustomsDifference, CustomsReading, VinRecords};
 
 /// Most cases that are read for one VIN. The oldest count, and a car with more goes to an authority.
 const MAX_CASES: usize = 100;

@@ -13,10 +13,10 @@ use uuid::Uuid;
 use super::case_keys::key_columns;
 use super::decision_body::restore_document_digests;
 use super::{AuditEvent, CaseStore, ChangeContext};
-use crate::cases::domain::decision::{Decision, DecisionSummary};
-use crate::cases::domain::journal::JournalEntry;
-use crate::cases::domain::zero_km::NearlyNewCar;
-use crate::cases::domain::{Case, Document, State};
+use crate::domain::cases::decision::{Decision, DecisionSummary};
+use crate::domain::cases::journal::JournalEntry;
+use crate::domain::cases::zero_km::NearlyNewCar;
+use crate::domain::cases::{Case, Document, State};
 use crate::error::Error;
 
 /// The columns of a record that is stored apart from its case, or the join that reads it.

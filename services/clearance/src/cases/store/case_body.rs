@@ -9,7 +9,7 @@ use tongguan_storage::{Dictionary, Result};
 use uuid::Uuid;
 
 use super::case::TrackedCase;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 
 /// The column values of a case.
 pub(super) struct EncodedCase {

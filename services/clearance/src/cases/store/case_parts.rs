@@ -18,7 +18,7 @@ use super::CaseStore;
 use super::case_keys::key_columns;
 use super::case_write::CaseWrite;
 use super::decision_body::serialise_decision;
-use crate::cases::domain::journal::{JournalEntry, StepKind};
+use crate::domain::cases::journal::{JournalEntry, StepKind};
 
 /// Stands between the kinds of a row with several steps.
 const SEPARATOR: &str = " ";

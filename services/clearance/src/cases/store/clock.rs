@@ -5,7 +5,7 @@ use tongguan_storage::{self as storage, Result};
 use tongguan_vocabulary::ClockOffset;
 
 use super::CaseStore;
-use crate::cases::domain::calendar::GuardedTime;
+use crate::domain::cases::calendar::GuardedTime;
 
 impl CaseStore {
     /// Adds to the machine's time the one by which cases end.

@@ -10,9 +10,9 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::{CaseStore, follow};
-use crate::cases::domain::Case;
-use crate::cases::domain::compliance::{ClearedValues, ComplianceStatus, RecordedComplianceStatus};
-use crate::cases::domain::peer_events::AffectedCases;
+use crate::domain::cases::Case;
+use crate::domain::cases::compliance::{ClearedValues, ComplianceStatus, RecordedComplianceStatus};
+use crate::domain::cases::peer_events::AffectedCases;
 
 /// The realm of compliance statuses that authorities recorded.
 const NATIONAL_SCOPE: &str = "";

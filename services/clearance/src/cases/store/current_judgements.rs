@@ -9,7 +9,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::CaseStore;
-use crate::cases::domain::current_judgement::CurrentJudgement;
+use crate::domain::cases::current_judgement::CurrentJudgement;
 
 impl CaseStore {
     /// The judgements of those cases that have one.

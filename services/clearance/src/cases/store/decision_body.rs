@@ -4,8 +4,8 @@ use tongguan_storage::Result;
 use tongguan_storage::packed::to_json;
 use uuid::Uuid;
 
-use crate::cases::domain::decision::EvidenceReference;
-use crate::cases::domain::{Case, Decision, Document};
+use crate::domain::cases::decision::EvidenceReference;
+use crate::domain::cases::{Case, Decision, Document};
 
 /// The decision as JSON, without the digests of documents, because the case keeps every document. The case is
 /// the same afterwards.

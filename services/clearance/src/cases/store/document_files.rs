@@ -15,8 +15,8 @@ use uuid::Uuid;
 use super::officer_accesses::OfficerAccess;
 use super::scan_readings::delete_reading;
 use super::{CaseStore, ChangeContext};
-use crate::cases::domain::Case;
-use crate::cases::domain::sources::Provenance;
+use crate::domain::cases::Case;
+use crate::domain::cases::sources::Provenance;
 
 /// Most accesses that are listed for one file.
 const MAX_ACCESSES: u32 = 1_000;

@@ -9,7 +9,7 @@ use tongguan_vocabulary::{StreamPosition, Tenant};
 use uuid::Uuid;
 
 use super::{CaseStore, STREAM};
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 
 /// Begins a query with the keys of audit lines. [`LINES_ON_SQLITE`] or [`LINES_ON_POSTGRES`] follows the rows.
 pub(super) const WITH_KEYS: &str = "with k (tenant_id, case_id, version) as (";

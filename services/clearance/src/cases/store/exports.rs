@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use super::case::read_case;
-use crate::cases::domain::{Case, State, sandbox};
+use crate::domain::cases::{Case, State, sandbox};
 use crate::error::Error;
 
 /// SQL list of the states in which a certificate is in force or was used. The text must match the index `cases_leaving`, or SQLite

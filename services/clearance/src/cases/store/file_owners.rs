@@ -10,8 +10,8 @@ use tongguan_storage::{
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::CaseStore;
-use crate::cases::domain::report_number::ReportNumberClaim;
-use crate::cases::domain::{Case, DocumentKind, sandbox};
+use crate::domain::cases::report_number::ReportNumberClaim;
+use crate::domain::cases::{Case, DocumentKind, sandbox};
 
 /// The car for which a file was first submitted.
 #[derive(Debug, sqlx::FromRow)]

@@ -6,7 +6,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::document_files::DocumentFileStore;
-use crate::cases::domain::Document;
+use crate::domain::cases::Document;
 
 impl DocumentFileStore {
     /// Removed documents are listed too, so that their files can be found and erased.

@@ -14,8 +14,8 @@ use super::case_keys::key_columns;
 use super::claim::CaseClaim;
 use super::work::WorkQueue;
 use super::{CaseStore, ISSUER};
-use crate::cases::domain::Case;
-use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
+use crate::domain::cases::Case;
+use crate::domain::cases::peer_events::{AffectedCases, PeerEventStream};
 use crate::failpoints::{transaction, with_fail_points};
 
 /// Prefix of the market name under which the digest of its rule pack is stored as a position.

@@ -7,7 +7,7 @@ use uuid::Uuid;
 use super::CaseStore;
 use super::case::{self, CaseRow};
 use super::owning_tenant::RecordOwner;
-use crate::cases::domain::{Case, State};
+use crate::domain::cases::{Case, State};
 
 /// The filters of a list; an empty filter matches everything.
 #[derive(Debug, Clone, Default)]

@@ -9,8 +9,8 @@ use uuid::Uuid;
 use super::CaseStore;
 use super::case_keys::{key_columns, nullable_text};
 use super::owning_tenant::RecordKey;
-use crate::cases::domain::Case;
-use crate::cases::domain::case::VehicleSummary;
+use crate::domain::cases::Case;
+use crate::domain::cases::case::VehicleSummary;
 
 /// The values of `maker`, `seller_code`, `seller_name` and `is_strangers_car`.
 pub(super) fn origin_columns<'a>(cases: impl Iterator<Item = &'a Case> + Clone) -> [Column<'a>; 4] {

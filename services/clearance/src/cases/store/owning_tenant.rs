@@ -5,7 +5,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::CaseStore;
-use crate::cases::domain::RecordId;
+use crate::domain::cases::RecordId;
 
 // SQLite reads the tables of a `cross join` in the written order. Otherwise it would start with all cases.
 pub(super) const SELECT_CASE_OWNER: &str = "

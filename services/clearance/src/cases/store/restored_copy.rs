@@ -6,7 +6,7 @@ use tongguan_storage::{self as storage, Database, Result, Tx, execute, on};
 
 use super::follow::mark_for_reevaluation;
 use super::{CaseStore, ISSUER};
-use crate::cases::domain::peer_events::AffectedCases;
+use crate::domain::cases::peer_events::AffectedCases;
 use crate::error::Error;
 
 const HOLD: &str = "held_back_since";

@@ -6,9 +6,9 @@ use futures::future::BoxFuture;
 use tongguan_storage::Result;
 use tongguan_vocabulary::Tenant;
 
-use crate::cases::domain::current_judgement::CurrentContract;
-use crate::cases::domain::own_records::ObsoleteScan;
-use crate::cases::domain::{Case, DeclaredFacts};
+use crate::domain::cases::current_judgement::CurrentContract;
+use crate::domain::cases::own_records::ObsoleteScan;
+use crate::domain::cases::{Case, DeclaredFacts};
 
 /// What the exporter's company, contract and papers say today about one case.
 pub(crate) struct CurrentTerms {

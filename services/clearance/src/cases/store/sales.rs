@@ -10,8 +10,8 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use super::case::lock_case_rows;
-use crate::cases::domain::sale::{CaseOutline, SoldCars};
-use crate::cases::domain::{Case, State};
+use crate::domain::cases::sale::{CaseOutline, SoldCars};
+use crate::domain::cases::{Case, State};
 
 /// The sale of each of some cases.
 pub(crate) type SaleIds = BTreeMap<Uuid, Uuid>;

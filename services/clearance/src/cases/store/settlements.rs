@@ -9,7 +9,7 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use super::file_owners::realm_of;
-use crate::cases::domain::car_history::{Reopening, Settlement};
+use crate::domain::cases::car_history::{Reopening, Settlement};
 
 #[derive(sqlx::FromRow)]
 struct SettlementRow {

@@ -8,9 +8,9 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::CaseStore;
-use crate::cases::domain::authorities::Authorities;
-use crate::cases::domain::stop_order::{self, PastDecision, StopOrder, StopOrderKind};
-use crate::cases::domain::{Case, State};
+use crate::domain::cases::authorities::Authorities;
+use crate::domain::cases::stop_order::{self, PastDecision, StopOrder, StopOrderKind};
+use crate::domain::cases::{Case, State};
 
 const SELECT_STOPS: &str = "select body from stops where vin in (";
 

@@ -11,7 +11,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::case_write::CaseWrite;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 
 /// The cases whose events an office receives; an empty field matches everything.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, sqlx::FromRow)]

@@ -16,9 +16,9 @@ use super::case::AuditEntry;
 use super::claim::CaseClaim;
 use super::work::{CaseUpdate, ClaimAction, WorkQueue};
 use super::{AuditEvent, CaseChange, CaseStore, ChangeContext, STREAM};
-use crate::cases::domain::document::{DocumentContent, DocumentKind};
-use crate::cases::domain::journal::{JournalEntry, StepKind, StepOutcome};
-use crate::cases::domain::{Case, Document, Event, State, reconcile};
+use crate::domain::cases::document::{DocumentContent, DocumentKind};
+use crate::domain::cases::journal::{JournalEntry, StepKind, StepOutcome};
+use crate::domain::cases::{Case, Document, Event, State};
 use crate::error::Error;
 
 on_every_database! { crate::migrations();
@@ -51,7 +51,7 @@ pub(crate) fn sample_case(id: u128, vin: &str) -> Case {
     Case {
         id: Uuid::from_u128(id),
         vin: vin.parse().unwrap(),
-        ..reconcile::tests::sample_case()
+        ..crate::samples::sample_case()
     }
 }
 
@@ -319,7 +319,7 @@ async fn legacy_inline_documents_move_to_their_own_row_on_write(db: Database) {
 fn sample_contract(id: u128) -> Document {
     Document {
         id: Uuid::from_u128(id),
-        ..reconcile::tests::test_document(DocumentKind::Contract, DocumentContent::default())
+        ..crate::samples::test_document(DocumentKind::Contract, DocumentContent::default())
     }
 }
 

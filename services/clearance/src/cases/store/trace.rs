@@ -6,7 +6,7 @@ use tracing::{Span, info_span};
 
 use super::case_keys::key_columns;
 use super::case_write::CaseWrite;
-use crate::cases::domain::State;
+use crate::domain::cases::State;
 
 /// Adds a span for each written case, and stores those of submissions. Does nothing unless the current trace is recorded.
 pub(super) async fn trace_changes(tx: &mut Tx, writes: &[CaseWrite<'_>]) -> Result<()> {

@@ -6,8 +6,8 @@ use uuid::Uuid;
 
 use super::case_keys::key_columns;
 use super::case_write::CaseWrite;
-use crate::cases::domain::case::VehicleSummary;
-use crate::cases::domain::zero_km::NearlyNewCar;
+use crate::domain::cases::case::VehicleSummary;
+use crate::domain::cases::zero_km::NearlyNewCar;
 
 /// A row of `watched_cars`.
 struct NearlyNewCarRow<'a> {

@@ -11,7 +11,7 @@ use super::case_write::CaseWrite;
 use super::claim::CaseClaim;
 use super::write::{lock_cases_if_unchanged, write_case, write_cases};
 use super::{CaseChange, CaseStore, ChangeContext};
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::failpoints::transaction;
 

@@ -25,8 +25,8 @@ use super::trace::trace_changes;
 use super::watched_cars::sync_nearly_new_cars;
 use super::work::ClaimAction;
 use super::{AuditEvent, ChangeContext, month_in_china};
-use crate::cases::domain::Event;
-use crate::cases::domain::{Case, State};
+use crate::domain::cases::Event;
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 
 /// Writes a changed case: its rows, an audit line and an event. A worker keeps its claim.

@@ -4,8 +4,8 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 
-use crate::cases::domain::compliance::{ClearedValues, ComplianceStatus, RecordedComplianceStatus};
 use crate::cases::service::requests::RecordComplianceRequest;
+use crate::domain::cases::compliance::{ClearedValues, ComplianceStatus, RecordedComplianceStatus};
 use crate::wire::{decode_reason, decode_request_id, encode_day};
 
 /// Prefix of the enum's names, removed to get the values that the rules read.

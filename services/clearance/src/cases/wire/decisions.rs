@@ -6,8 +6,8 @@ use tongguan_rpc::wire;
 use super::enums::{
     encode_decider, encode_decision_outcome, encode_reason_severity, encode_severity,
 };
-use crate::cases::domain::decision::{Decision, Reason};
-use crate::cases::domain::reconcile::{DifferenceKind, Reconciliation};
+use crate::domain::cases::decision::{Decision, Reason};
+use crate::domain::cases::reconcile::{DifferenceKind, Reconciliation};
 use crate::wire::{encode_day, text_or_empty};
 
 pub(super) fn encode_decision(decision: Decision) -> pb::Decision {

@@ -8,15 +8,15 @@ use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
 use super::paper_report::{ReportHeader, check_paper_report, decode_inspection_result};
-use crate::cases::domain::document::MAX_FILE_NAME_CHARS;
-use crate::cases::domain::document::{
-    Document, DocumentContent, DocumentKind, IssuerKind, PrintedReading, ServiceOutlet,
-};
-use crate::cases::domain::mandate::Mandate;
 use crate::cases::wire::enums::{
     decode_document_kind, decode_mandate_scope, encode_document_kind, encode_mandate_scope,
 };
 use crate::cases::wire::paper_report::encode_inspection_result;
+use crate::domain::cases::document::MAX_FILE_NAME_CHARS;
+use crate::domain::cases::document::{
+    Document, DocumentContent, DocumentKind, IssuerKind, PrintedReading, ServiceOutlet,
+};
+use crate::domain::cases::mandate::Mandate;
 use crate::wire::{encode_day, encode_partial_date, text_or_empty};
 
 /// Most odometer readings in a printout of the maintenance records.

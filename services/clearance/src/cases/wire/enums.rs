@@ -4,13 +4,13 @@ use tongguan_api::clearance::v1::{
     certificate_end, correction, decision, difference, document, exporter, mandate, reason, step,
 };
 
-use crate::cases::domain::case::ExpiryLimit;
-use crate::cases::domain::correction::CorrectionStatus;
-use crate::cases::domain::decision::{Decider, ReasonSeverity};
-use crate::cases::domain::journal::StepOutcome;
-use crate::cases::domain::mandate::MandateScope;
-use crate::cases::domain::reconcile::Severity;
-use crate::cases::domain::{DecisionOutcome, DocumentKind, ExporterKind};
+use crate::domain::cases::case::ExpiryLimit;
+use crate::domain::cases::correction::CorrectionStatus;
+use crate::domain::cases::decision::{Decider, ReasonSeverity};
+use crate::domain::cases::journal::StepOutcome;
+use crate::domain::cases::mandate::MandateScope;
+use crate::domain::cases::reconcile::Severity;
+use crate::domain::cases::{DecisionOutcome, DocumentKind, ExporterKind};
 
 pub(crate) fn encode_decider(decider: Decider) -> decision::Decider {
     match decider {

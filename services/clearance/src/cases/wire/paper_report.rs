@@ -5,8 +5,8 @@ use tongguan_rpc::Violations;
 use tongguan_vocabulary::FieldFault;
 use tongguan_vocabulary::evidence::normalise_identifier;
 
-use crate::cases::domain::document::InspectionResult;
-use crate::cases::domain::{DocumentContent, DocumentKind};
+use crate::domain::cases::document::InspectionResult;
+use crate::domain::cases::{DocumentContent, DocumentKind};
 
 const DAMAGE_KINDS: [&str; 3] = ["fire", "flood", "structural"];
 const STANDARDS: [&str; 2] = ["WM/T 8-2022", "WM/T 9-2022"];

@@ -10,8 +10,6 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 
 use super::documents;
-use crate::cases::domain::case::{DeclaredFacts, Exporter, Trip};
-use crate::cases::domain::{State, checks};
 use crate::cases::service::NewCaseData;
 use crate::cases::service::requests::{
     AttachDocumentRequest, OpenCaseRequest, WithdrawCaseRequest,
@@ -19,6 +17,8 @@ use crate::cases::service::requests::{
 use crate::cases::service::requests::{ConfirmMandateRequest, RevokeMandateRequest};
 use crate::cases::store::list::CaseFilter;
 use crate::cases::wire::enums::decode_exporter_kind;
+use crate::domain::cases::case::{DeclaredFacts, Exporter, Trip};
+use crate::domain::cases::{State, checks};
 use crate::wire::{decode_reason, decode_request_id, decode_uuid, text_or_empty};
 
 const MAX_NAME_CHARS: usize = 200;

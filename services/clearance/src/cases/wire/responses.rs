@@ -14,15 +14,15 @@ use super::enums::{
     encode_correction_status, encode_decision_outcome, encode_expiry_limit, encode_exporter_kind,
     encode_step_outcome,
 };
-use crate::cases::domain::Document;
-use crate::cases::domain::case::MandateState;
-use crate::cases::domain::case::{Case, Exporter, OverrideProposal, RetryWait, Trip};
-use crate::cases::domain::correction::Correction;
-use crate::cases::domain::journal::JournalEntry;
-use crate::cases::domain::mandate::agent_of;
-use crate::cases::domain::state_chart::{State, TRANSITIONS, Transition};
 use crate::cases::service::Page;
 use crate::cases::store::events::EventRow;
+use crate::domain::cases::Document;
+use crate::domain::cases::case::MandateState;
+use crate::domain::cases::case::{Case, Exporter, OverrideProposal, RetryWait, Trip};
+use crate::domain::cases::correction::Correction;
+use crate::domain::cases::journal::JournalEntry;
+use crate::domain::cases::mandate::agent_of;
+use crate::domain::cases::state_chart::{State, TRANSITIONS, Transition};
 use crate::wire::pages::page;
 use crate::wire::{encode_day, encode_partial_date, text_or_empty};
 

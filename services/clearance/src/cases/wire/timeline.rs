@@ -4,9 +4,9 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tongguan_rpc::wire;
 
-use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
 use crate::cases::service::timeline::Timeline;
 use crate::cases::wire::decisions::encode_reason;
+use crate::domain::cases::car_history::timeline::{HistoryEntry, Observation};
 
 impl From<Timeline> for pb::CarHistory {
     fn from(timeline: Timeline) -> Self {

@@ -6,11 +6,11 @@ use tongguan_certificate::verify::VerifyOptions;
 use tongguan_certificate::{Certificate, Live, Reason, TrustBundle, Verifier};
 
 use super::{IntegrityReport, LoggedEntries, PAGE_SIZE, RecordKind};
-use crate::cases::domain::State;
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::certificates::store::log::{CertificateRow, LogStore};
 use crate::config::Config;
+use crate::domain::cases::State;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 
 /// Checks that every certificate verifies as of its issue, is in the log, and shares its status index with no other.

@@ -9,9 +9,9 @@ use tongguan_vocabulary::Country;
 use uuid::Uuid;
 
 use super::verified::{Verification, Verifications};
-use crate::cases::domain::Case;
 use crate::cases::store::AuditEvent;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
 use crate::error::Error;
 
 /// A warning about a genuine certificate.

@@ -10,13 +10,13 @@ use uuid::Uuid;
 use super::Certificates;
 use super::issue::{SigningRequest, parse_compared_field};
 use super::requests::AmendRequest;
-use crate::cases::domain::calendar::end_of_day_in_china;
-use crate::cases::domain::case::VehicleSummary;
-use crate::cases::domain::judgement::StaleJudgement;
-use crate::cases::domain::{Case, Event, state_chart};
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::amendment::{AmendingOfficer, amend_case};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::calendar::end_of_day_in_china;
+use crate::domain::cases::case::VehicleSummary;
+use crate::domain::cases::judgement::StaleJudgement;
+use crate::domain::cases::{Case, Event, state_chart};
+use crate::domain::certificates::amendment::{AmendingOfficer, amend_case};
 use crate::error::Error;
 
 impl Certificates {

@@ -13,13 +13,13 @@ use super::requests::{ArrivalRequest, CertificateActionRequest};
 use super::reservations::office_name;
 use super::stops::refuse_move;
 use super::verified::{ExportRecord, PresentedCertificate, Verification, Verifications, Viewer};
-use crate::cases::domain::Case;
-use crate::cases::domain::RecordId;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::car::match_results_by_field;
-use crate::certificates::domain::car::{Arrival, CarComparison};
-use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::RecordId;
+use crate::domain::certificates::car::match_results_by_field;
+use crate::domain::certificates::car::{Arrival, CarComparison};
+use crate::domain::certificates::certificate::CertificateRefusal;
 use crate::error::Error;
 
 impl Verifications {

@@ -16,14 +16,14 @@ use super::conditions::has_conditions;
 use super::reservations::find_own_reservation;
 use super::sources::accepts_test;
 use super::standing::CertifiedCar;
-use crate::cases::domain::Case;
-use crate::cases::domain::blocker::{BlockerKind, find_registry_blockers};
-use crate::cases::domain::evidence::{CarFinding, VehicleEvidence};
-use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::judge::car_history::HistoryUse;
-use crate::certificates::domain::caveats::Caveats;
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::blocker::{BlockerKind, find_registry_blockers};
+use crate::domain::cases::evidence::{CarFinding, VehicleEvidence};
+use crate::domain::cases::findings::disclose_findings;
+use crate::domain::certificates::caveats::Caveats;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 
 /// True if these remarks say that the stored state is too old or too incomplete for a good verdict.

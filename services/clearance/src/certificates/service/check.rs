@@ -10,13 +10,13 @@ use uuid::Uuid;
 use super::requests::CheckRequest;
 use super::sources::Background;
 use super::{Certificates, compare_with_car};
-use crate::cases::domain::Case;
-use crate::cases::domain::car_history::timeline::COMPARED;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::car::Witness;
-use crate::certificates::domain::caveats::Caveats;
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::car_history::timeline::COMPARED;
+use crate::domain::certificates::car::Witness;
+use crate::domain::certificates::caveats::Caveats;
+use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::error::Error;
 
 /// The result of a check by customs.

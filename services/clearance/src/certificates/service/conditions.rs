@@ -7,11 +7,11 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::current_judgement::{CurrentJudgement, is_condition};
-use crate::cases::domain::evidence::RuleReason;
-use crate::cases::domain::{Case, Decision};
-use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::current_judgement::{CurrentJudgement, is_condition};
+use crate::domain::cases::evidence::RuleReason;
+use crate::domain::cases::{Case, Decision};
+use crate::domain::certificates::caveats::Caveats;
 use crate::error::Error;
 
 impl Certificates {

@@ -6,10 +6,10 @@ use tongguan_border::Reason;
 
 use super::Certificates;
 use super::requests::{CertificateActionRequest, CorrectDeclarationRequest};
-use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::{Case, Event, State};
+use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::error::Error;
 
 impl Certificates {

@@ -20,11 +20,11 @@ use tongguan_vocabulary::{Country, Vin};
 
 use super::moves::Mover;
 use super::{Certificates, CustomsInput};
-use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::judgement::{Approval, StaleJudgement};
 use crate::cases::service::callers::RecordId;
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::moves::{LicenceChanged, LockedCar};
+use crate::domain::cases::exit::VehicleExit;
+use crate::domain::cases::judgement::{Approval, StaleJudgement};
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use licence::JudgedLicence;

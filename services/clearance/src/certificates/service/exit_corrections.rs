@@ -7,11 +7,11 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use super::Certificates;
 use super::exits::check_event_date;
 use super::requests::{ExitCorrection, TakeBackExitRequest};
-use crate::cases::domain::Case;
-use crate::cases::domain::exit::VehicleExit;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::exit::VehicleExit;
+use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::error::Error;
 
 impl Certificates {

@@ -9,14 +9,14 @@ use uuid::Uuid;
 
 use super::Certificates;
 use super::requests::{CorrectDeclarationRequest, ExitRequest};
-use crate::cases::domain::Case;
-use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::ground::Ground;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::certificate::CertificateState;
-use crate::certificates::domain::declaration;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::exit::VehicleExit;
+use crate::domain::cases::ground::Ground;
+use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::certificates::declaration;
 use crate::error::Error;
 
 impl Certificates {

@@ -6,10 +6,10 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::Case;
 use crate::cases::service::Page;
 use crate::cases::store::list::CaseFilter;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
 use crate::error::Error;
 
 /// A certificate, with what exporter and registry state about the car.

@@ -8,11 +8,11 @@ use tongguan_certificate::{Reason, SeenOnCar};
 use super::arrival::{build_arrival, verification_to_error};
 use super::requests::ImportReportRequest;
 use super::verified::{ExportRecord, Verifications};
-use crate::cases::domain::Case;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::car::ImportResult;
-use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::certificates::car::ImportResult;
+use crate::domain::certificates::certificate::CertificateRefusal;
 use crate::error::Error;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

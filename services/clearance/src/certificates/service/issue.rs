@@ -11,18 +11,18 @@ use tongguan_certificate::record::{
 use tongguan_certificate::{Digest, Record, Salt, Signer as _};
 
 use super::Certificates;
-use crate::cases::domain::calendar::end_of_day_in_china;
-use crate::cases::domain::case::ExpiryLimit;
-use crate::cases::domain::decision::RulePackReference;
-use crate::cases::domain::judgement::Approval;
-use crate::cases::domain::verdict::{EvidenceOrigin, MarketOutcome};
-use crate::cases::domain::{Case, Decision, Event};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::SavedCertificate;
-use crate::certificates::domain::car::{BorderRecord, CarComparison};
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::keys::IssuerKey;
 use crate::certificates::store::{IssuedCertificate, SignedCertificate};
+use crate::domain::cases::calendar::end_of_day_in_china;
+use crate::domain::cases::case::ExpiryLimit;
+use crate::domain::cases::decision::RulePackReference;
+use crate::domain::cases::judgement::Approval;
+use crate::domain::cases::verdict::{EvidenceOrigin, MarketOutcome};
+use crate::domain::cases::{Case, Decision, Event};
+use crate::domain::certificates::car::{BorderRecord, CarComparison};
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::failpoints::with_fail_points;
 

@@ -10,13 +10,13 @@ use uuid::Uuid;
 
 use super::Certificates;
 use super::exits::check_event_date;
-use crate::cases::domain::Case;
-use crate::cases::domain::calendar::start_of_day_in_china;
-use crate::cases::domain::case::PermissionObstacle;
-use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::judgement::StaleJudgement;
-use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::calendar::start_of_day_in_china;
+use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::cases::exit::VehicleExit;
+use crate::domain::cases::judgement::StaleJudgement;
+use crate::domain::certificates::certificate::CertificateRefusal;
 use crate::error::Error;
 
 impl Certificates {

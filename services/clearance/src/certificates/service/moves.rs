@@ -10,14 +10,14 @@ use uuid::Uuid;
 use super::exits::check_event_date;
 use super::reservations::holder_name;
 use super::{Certificates, CustomsInput, compare_with_car};
-use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::judgement::Approval;
-use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::approved;
-use crate::certificates::domain::car::Witness;
-use crate::certificates::domain::certificate::Reservation;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::exit::VehicleExit;
+use crate::domain::cases::judgement::Approval;
+use crate::domain::cases::{Case, Event, State};
+use crate::domain::certificates::approved;
+use crate::domain::certificates::car::Witness;
+use crate::domain::certificates::certificate::Reservation;
 use crate::error::Error;
 
 /// The officer who takes a step, and its time.

@@ -12,11 +12,11 @@ use uuid::Uuid;
 use super::Certificates;
 use super::conditions::to_condition;
 use super::sources::Background;
-use crate::cases::domain::Case;
-use crate::cases::domain::case::ExpiryLimit;
-use crate::cases::domain::evidence::CarFinding;
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::case::ExpiryLimit;
+use crate::domain::cases::evidence::CarFinding;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 
 fn warn_of_unread_findings(error: &Error) -> Vec<CarFinding> {

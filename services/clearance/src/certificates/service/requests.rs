@@ -7,7 +7,7 @@ use uuid::Uuid;
 use super::CustomsInput;
 use super::import::ImportReport;
 use super::verified::PresentedCertificate;
-use crate::cases::domain::exit::VehicleExit;
+use crate::domain::cases::exit::VehicleExit;
 
 /// An action on a certificate that needs only a reason: revoking it, or undoing its use.
 pub(crate) struct CertificateActionRequest {

@@ -3,8 +3,8 @@
 use tongguan_access::Caller;
 use tongguan_vocabulary::Tenant;
 
-use crate::certificates::domain::certificate::{CertificateState, Reservation};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::certificates::certificate::{CertificateState, Reservation};
 
 const CUSTOMS_SCOPE: &str = "clearance.customs";
 

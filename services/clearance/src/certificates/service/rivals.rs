@@ -6,9 +6,9 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::Case;
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 

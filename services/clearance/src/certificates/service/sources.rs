@@ -10,9 +10,9 @@ use tongguan_language::headline::{Headline, HeadlineKind};
 use tongguan_vocabulary::Tenant;
 
 use super::Certificates;
-use crate::cases::domain::Case;
-use crate::cases::domain::sources;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::sources;
 use crate::error::Error;
 
 /// What the issuer knows about a certificate beyond its signed record.

@@ -11,18 +11,18 @@ use tongguan_vocabulary::{Tenant, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::Case;
-use crate::cases::domain::calendar::GuardedTime;
-use crate::cases::domain::current_judgement::CurrentJudgement;
-use crate::cases::domain::decision::ChangeAfterDecision;
-use crate::cases::domain::evidence::CarFinding;
-use crate::cases::domain::judgement::Approval;
 use crate::cases::service::judge::current_evidence::{AvailableEvidence, CurrentEvidence};
 use crate::cases::service::judge::judging::JudgedCase;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::caveats::Caveats;
-use crate::certificates::domain::standing::{self, Standing, StandingInput, find_standing};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
+use crate::domain::cases::calendar::GuardedTime;
+use crate::domain::cases::current_judgement::CurrentJudgement;
+use crate::domain::cases::decision::ChangeAfterDecision;
+use crate::domain::cases::evidence::CarFinding;
+use crate::domain::cases::judgement::Approval;
+use crate::domain::certificates::caveats::Caveats;
+use crate::domain::certificates::standing::{self, Standing, StandingInput, find_standing};
 use crate::error::Error;
 
 /// Copies of a certificate and its case, as they stand now.

@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use super::Certificates;
 use super::sources::accepts_test;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::error::Error;
 
 impl Certificates {

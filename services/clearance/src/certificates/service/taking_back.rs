@@ -6,12 +6,12 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::decision::ChangeAfterDecision;
-use crate::cases::domain::ground::Ground;
-use crate::cases::domain::{Case, State};
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::decision::ChangeAfterDecision;
+use crate::domain::cases::ground::Ground;
+use crate::domain::cases::{Case, State};
+use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::error::Error;
 use crate::licences::domain::Batch;
 

@@ -7,13 +7,13 @@ use tongguan_vocabulary::{FieldFault, Tenant, day_in_china};
 use uuid::Uuid;
 
 use super::{CaseAndCertificateChange, CertificateChange, CertificateStore, IssuedCertificate};
-use crate::cases::domain::Case;
-use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::case::{lock_case, lock_cases};
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once, follow};
-use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::store as certificates;
+use crate::domain::cases::Case;
+use crate::domain::cases::peer_events::AffectedCases;
+use crate::domain::certificates::certificate::CertificateRefusal;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store as batches;

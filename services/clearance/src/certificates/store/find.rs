@@ -7,7 +7,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::{CertificateStore, IssuedCertificate, IssuedCertificateRow};
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::licences::store::numbers::MAX_CASES;
 
 /// Reads the issued certificates of the cases whose ids follow.

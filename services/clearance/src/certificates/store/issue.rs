@@ -19,8 +19,6 @@ use super::{
     CertificateStore, IssuedCertificate, SignedCertificate, insert_certificates, read_certificate,
     record_as_json, save_certificate,
 };
-use crate::cases::domain::case::PermissionObstacle;
-use crate::cases::domain::{blocker, stop_order};
 use crate::cases::store::case::{AuditEntry, TrackedCase, lock_case};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::claim::CaseClaim;
@@ -30,6 +28,8 @@ use crate::cases::store::stop_orders::read_stop_orders;
 use crate::cases::store::work::ClaimAction;
 use crate::cases::store::write::{lock_cases_if_unchanged, write_case, write_cases};
 use crate::cases::store::{CaseChange, ChangeContext, answer_once};
+use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::cases::{blocker, stop_order};
 use crate::error::Error;
 use crate::failpoints::transaction;
 

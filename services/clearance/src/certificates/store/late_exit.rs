@@ -4,15 +4,15 @@ use tongguan_storage::{IdempotentRequest, Result};
 use uuid::Uuid;
 
 use super::{CertificateStore, IssuedCertificate, lock_case_and_certificate, save_certificate};
-use crate::cases::domain::Case;
-use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::case::AuditEntry;
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::exports::PendingExport;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_cases;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once, follow};
-use crate::certificates::domain::certificate::CertificateState;
+use crate::domain::cases::Case;
+use crate::domain::cases::peer_events::AffectedCases;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::licences::store::record_customs_clearance;
 

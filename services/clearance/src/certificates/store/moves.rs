@@ -14,12 +14,12 @@ use super::{
     CertificateChange, CertificateStore, IssuedCertificate, IssuedCertificateRow,
     is_reservation_or_use, lock_case_and_certificate, save_certificate,
 };
-use crate::cases::domain::Case;
 use crate::cases::store::case::{AuditEntry, TrackedCase, lock_whole_cases};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_cases;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once};
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::{Batch, MAX_VEHICLES};
 use crate::licences::store::{read_batch, record_customs_clearance};

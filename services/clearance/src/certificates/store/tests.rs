@@ -8,8 +8,8 @@ use tongguan_testkit::noon;
 use uuid::Uuid;
 
 use super::IssuedCertificate;
-use crate::certificates::domain::car::{BorderRecord, CarComparison};
-use crate::certificates::domain::certificate::CertificateState;
+use crate::domain::certificates::car::{BorderRecord, CarComparison};
+use crate::domain::certificates::certificate::CertificateState;
 
 /// A certificate that is valid for a day, without its record and envelope.
 pub(crate) fn issued_certificate() -> IssuedCertificate {

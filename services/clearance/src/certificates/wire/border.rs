@@ -8,7 +8,6 @@ use tongguan_vocabulary::{FieldFault, Vin};
 use super::verified::{decode_observed_values, normalise_scanned_code};
 use super::warnings::warn_of_own_tenant;
 use super::{decode_traced_certificate_id, encode_without_envelope};
-use crate::cases::domain::Case;
 use crate::cases::service::Page;
 use crate::cases::store::list::CaseFilter;
 use crate::cases::wire::responses::encode_state;
@@ -19,6 +18,7 @@ use crate::certificates::service::requests::{
 };
 use crate::certificates::service::verified::PresentedCertificate;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
 use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_declaration_number};
 use crate::wire::{MAX_REASON_CHARS, decode_reason, decode_request_id, text_or_empty};
 

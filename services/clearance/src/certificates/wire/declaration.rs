@@ -15,12 +15,12 @@ use super::{
     decode_hold, decode_override_reason, encode_state,
 };
 use crate::cases::wire::requests::is_commodity_code;
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::service::border_facts::list_reasons_of_caveats;
 use crate::certificates::service::declaration::{
     CarName, DeclarationAction, DeclarationLine, DeclarationRequest, DeclarationStatus,
     DeclaredCar, ExportDeclaration,
 };
+use crate::domain::certificates::certificate::CertificateState;
 use crate::licences::domain::{Batch, MAX_VEHICLES, OfficialNumbers};
 use crate::licences::wire::encode_number_warnings;
 use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_declaration_number};

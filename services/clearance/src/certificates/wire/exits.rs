@@ -4,8 +4,8 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::FieldFault;
 
-use crate::cases::domain::exit::VehicleExit;
 use crate::certificates::service::requests::{ExitCorrection, ExitRequest, TakeBackExitRequest};
+use crate::domain::cases::exit::VehicleExit;
 use crate::wire::numbers::decode_declaration_number;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 

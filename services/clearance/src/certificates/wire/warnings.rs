@@ -5,8 +5,8 @@ use tongguan_border::{Reason, is_mistyped_vin};
 use tongguan_certificate::Comparison;
 use tongguan_language::{Language, text};
 
-use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::service::border_facts::list_reasons_of_caveats;
+use crate::domain::certificates::caveats::Caveats;
 
 /// A warning in all languages.
 fn encode_warning<T: Into<String>>(

@@ -5,9 +5,9 @@ use std::slice::from_ref;
 use time::macros::date;
 
 use super::*;
-use crate::cases::domain::case::{Trip, VehicleSummary};
-use crate::cases::domain::document::{Document, DocumentContent};
-use crate::cases::domain::reconcile::tests::{sample_case, test_document};
+use crate::domain::cases::case::{Trip, VehicleSummary};
+use crate::domain::cases::document::{Document, DocumentContent};
+use crate::samples::{sample_case, test_document};
 
 const VINS: [&str; 2] = ["LSVWY4180KN246094", "LBEHDAEB58Y038860"];
 

@@ -4,8 +4,8 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::{Licences, ensure_state};
-use crate::cases::domain::{Case, State};
 use crate::cases::store::AuditEvent;
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 

@@ -6,7 +6,7 @@ use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::Licences;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::error::Error;
 
 impl Licences {

@@ -4,8 +4,8 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::{Licences, ensure_state};
-use crate::cases::domain::Case;
-use crate::cases::domain::case::PermissionObstacle;
+use crate::domain::cases::Case;
+use crate::domain::cases::case::PermissionObstacle;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 

@@ -4,8 +4,8 @@ use tongguan_access::Caller;
 
 use super::requests::BatchStepRequest;
 use super::{Licences, ensure_state};
-use crate::cases::domain::Case;
 use crate::cases::store::AuditEvent;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchReturn, BatchState};
 

@@ -6,10 +6,10 @@ use tongguan_vocabulary::{FieldFault, Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Licences, ensure_own_batch, ensure_state, find_unready_cases};
-use crate::cases::domain::Case;
 use crate::cases::service::judge::application::Application;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::exports::ExportGate;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 

@@ -5,8 +5,8 @@ use uuid::Uuid;
 
 use super::apply_batch_changes;
 use super::{LicenceStore, ensure_state, read_batch, save_batch};
-use crate::cases::domain::Case;
 use crate::cases::store::{AuditEvent, ChangeContext};
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 

@@ -7,9 +7,9 @@ use tongguan_vocabulary::StreamPosition;
 use uuid::Uuid;
 
 use super::LicenceStore;
-use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::tests::{VIN, change_context, no_idempotency_key, sample_case, tenant};
 use crate::cases::store::{AuditEvent, CaseStore};
+use crate::domain::cases::{Case, Event, State};
 use crate::licences::domain::Batch;
 
 on_every_database! { crate::migrations();

@@ -5,7 +5,7 @@ use tongguan_papers::{Kind, Text};
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::trade::domain::warning::SaleWarning;
 
 /// Why a signed paper does not show today's sale.

@@ -382,7 +382,7 @@ mod tests {
     use tongguan_papers::{Car, Consignment, TemplateLibrary};
 
     use super::*;
-    use crate::cases::domain::sale::SoldCars;
+    use crate::domain::cases::sale::SoldCars;
     use crate::papers::domain::history::{PaperMarks, StoredPrint};
 
     const VIN: &str = "LSVTGE018N0001030";

@@ -6,7 +6,7 @@ use serde_json::Value;
 use tongguan_facts::Fact;
 use tongguan_papers::{Conflict, Values};
 
-use crate::cases::domain::case::Case;
+use crate::domain::cases::case::Case;
 use crate::trade::domain::Price;
 use crate::trade::domain::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
 use crate::trade::domain::kept_terms::SaleTerms;

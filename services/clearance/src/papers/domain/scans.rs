@@ -6,10 +6,10 @@ use tongguan_papers::Kind;
 
 use super::history::{IssueHistory, StoredPrint};
 use super::{PRINT_NUMBER_DIGITS, PrintedPaper};
-use crate::cases::domain::Case;
-use crate::cases::domain::document::{Document, DocumentKind};
-use crate::cases::domain::own_records::ObsoleteScan;
-use crate::cases::domain::sale::SoldCars;
+use crate::domain::cases::Case;
+use crate::domain::cases::document::{Document, DocumentKind};
+use crate::domain::cases::own_records::ObsoleteScan;
+use crate::domain::cases::sale::SoldCars;
 use crate::trade::domain::scan::PRINTED_CONTRACT_LANGUAGE;
 
 /// The papers that can be voided and revised, and whose scans become documents.

@@ -11,7 +11,7 @@ use super::history::{IssueHistory, StoredPrint};
 use super::scans::{
     AttachedPrints, PrintState, SIGNED_KINDS, SignedPrint, find_document_for_paper,
 };
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::trade::domain::Contract;
 
 /// A signed print on which a car rests.

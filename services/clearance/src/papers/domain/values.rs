@@ -5,10 +5,10 @@ use tongguan_papers::{Car, Conflict, Values};
 use tongguan_vocabulary::{Odometer, PartialDate, find_type_code, latin_name_of_make};
 
 use super::price::add_price;
-use crate::cases::domain::case::Case;
-use crate::cases::domain::document::DocumentKind;
-use crate::cases::domain::evidence::{GatheredEvidence, VehicleEvidence};
-use crate::cases::domain::{State, after_sales_letter};
+use crate::domain::cases::case::Case;
+use crate::domain::cases::document::DocumentKind;
+use crate::domain::cases::evidence::{GatheredEvidence, VehicleEvidence};
+use crate::domain::cases::{State, after_sales_letter};
 use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::entered::{EnteredValues, PRICE, is_same_value};
 use crate::trade::domain::kept_terms::SaleTerms;

@@ -9,11 +9,11 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Papers;
-use crate::cases::domain::Case;
-use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
-use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::car_history::HistoryUse;
+use crate::domain::cases::Case;
+use crate::domain::cases::evidence::{CarFinding, GatheredEvidence};
+use crate::domain::cases::findings::disclose_findings;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::papers::domain::{rules, values};

@@ -7,7 +7,7 @@ use tongguan_vocabulary::Vin;
 use tracing::instrument;
 
 use super::Papers;
-use crate::cases::domain::evidence::VehicleEvidence;
+use crate::domain::cases::evidence::VehicleEvidence;
 use crate::error::Error;
 use crate::trade::domain::doubts::to_tariff_vehicle;
 

@@ -6,8 +6,8 @@ use tongguan_vocabulary::Tenant;
 
 use super::Papers;
 use super::print::PaperFile;
-use crate::cases::domain::Case;
-use crate::cases::domain::evidence::GatheredEvidence;
+use crate::domain::cases::Case;
+use crate::domain::cases::evidence::GatheredEvidence;
 use crate::error::Error;
 use crate::papers::domain::history::IssuedPaper;
 use crate::papers::domain::values::collect_paper_values;

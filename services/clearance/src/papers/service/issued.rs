@@ -7,9 +7,9 @@ use tracing::instrument;
 
 use super::print::{PaperFile, language_of_destination, refuse_paper};
 use super::{PaperSelection, Papers, SelectedCases};
-use crate::cases::domain::Case;
 use crate::cases::service::Page;
 use crate::cases::service::callers::RecordId;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper, StoredPrint};

@@ -8,7 +8,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Papers, SelectedCases};
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;

@@ -12,7 +12,7 @@ use uuid::Uuid;
 use super::Papers;
 use super::cars::CarForPapers;
 use super::drafts::DraftCache;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;

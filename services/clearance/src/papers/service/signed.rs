@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 use super::Papers;
 use super::drafts::DraftCache;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::papers::domain::changes::concerns_car;

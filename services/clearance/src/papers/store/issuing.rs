@@ -8,9 +8,9 @@ use uuid::Uuid;
 
 use super::copies::insert_copy;
 use super::{NewPrint, PaperStore, read_prints_of_cases, rewrite_print, save_print};
-use crate::cases::domain::sale::SoldCars;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::sales::lock_sales;
+use crate::domain::cases::sale::SoldCars;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper};

@@ -5,7 +5,7 @@ use tongguan_storage::{Result, build_query, push_list};
 use tongguan_vocabulary::Tenant;
 
 use super::{PaperStore, READ_PRINTS, sort_newest_first};
-use crate::cases::domain::sale::SoldCars;
+use crate::domain::cases::sale::SoldCars;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper};
 
 /// The filters of the register.

@@ -9,11 +9,11 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::PaperStore;
-use crate::cases::domain::Case;
-use crate::cases::domain::admitted_bars::list_admitted_bars;
-use crate::cases::domain::own_records::ObsoleteScan;
 use crate::cases::store::CaseStore;
 use crate::cases::store::sale_records::{CurrentTerms, SaleRecords};
+use crate::domain::cases::Case;
+use crate::domain::cases::admitted_bars::list_admitted_bars;
+use crate::domain::cases::own_records::ObsoleteScan;
 use crate::licences::store::LicenceStore;
 use crate::papers::domain::scans::REVISABLE_KINDS;
 use crate::trade::domain::Company;

@@ -8,7 +8,7 @@ use tongguan_storage::{self as storage, Instant, Result, build_query, chunks, ex
 use tongguan_vocabulary::Tenant;
 
 use super::{PaperStore, PrintRow, READ_PRINTS, sort_newest_first};
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::papers::domain::scans::{AttachedPrints, find_document_for_paper, read_print_number};
 
 /// A file, and a print whose scan it is.

@@ -8,7 +8,7 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::Sales;
-use crate::cases::domain::Case;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::ensure_state;

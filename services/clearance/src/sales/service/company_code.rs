@@ -5,7 +5,7 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::Sales;
-use crate::cases::domain::State;
+use crate::domain::cases::State;
 use crate::error::Error;
 use crate::sales::store::SaleChange;
 use crate::trade::domain::Company;

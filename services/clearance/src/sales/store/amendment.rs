@@ -5,12 +5,12 @@ use tongguan_storage::{self as storage, Tx};
 use uuid::Uuid;
 
 use super::SaleStore;
-use crate::cases::domain::Case;
-use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::case::{AuditEntry, lock_case, lock_cases};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::write::{write_case, write_cases};
 use crate::cases::store::{AuditEvent, ChangeContext, follow};
+use crate::domain::cases::Case;
+use crate::domain::cases::peer_events::AffectedCases;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::{ensure_state, read_batch, save_batch};

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use tongguan_vocabulary::Tenant;
 
 use super::{DecisionContext, OfficerAction, OfficerActionError};
-use crate::cases::domain::Case;
-use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
-use crate::cases::domain::car_history::{CarHistory, Reopening, Settlement};
-use crate::cases::domain::case::PermissionObstacle;
-use crate::cases::domain::ground::Ground;
+use crate::domain::cases::Case;
+use crate::domain::cases::car_history::timeline::{HistoryEntry, Observation};
+use crate::domain::cases::car_history::{CarHistory, Reopening, Settlement};
+use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::cases::ground::Ground;
 
 /// The change of a car's settlements that one call makes.
 #[derive(Debug, Clone)]

@@ -7,8 +7,8 @@ use tongguan_vocabulary::parse_day;
 use uuid::Uuid;
 
 use super::Supervision;
-use crate::cases::domain::exit::DeregistrationScore;
 use crate::cases::store::owning_tenant::RecordOwner;
+use crate::domain::cases::exit::DeregistrationScore;
 use crate::error::Error;
 use crate::supervision::store::figures::{CaseStatistics, PendingDeregistration};
 

@@ -8,13 +8,13 @@ use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
 
-use crate::cases::domain::{Case, DecisionOutcome, RecordId, State};
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::store::{AuditEvent, CaseStore};
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::{Case, DecisionOutcome, RecordId, State};
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::metrics;
 use crate::supervision::domain::{

@@ -5,11 +5,11 @@ use tongguan_rpc::PeerError;
 use uuid::Uuid;
 
 use super::officers::Officers;
-use crate::cases::domain::Case;
-use crate::cases::domain::car_history::timeline::{REOPENED, SETTLED};
 use crate::cases::service::timeline::Timeline;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::certificate::CertificateState;
+use crate::domain::cases::Case;
+use crate::domain::cases::car_history::timeline::{REOPENED, SETTLED};
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::supervision::domain::{DecisionContext, reopen_entry, settle_entry};
 

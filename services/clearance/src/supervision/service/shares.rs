@@ -7,7 +7,7 @@ use tongguan_access::Caller;
 
 use super::Supervision;
 use super::zero_km::ZeroKmRequest;
-use crate::cases::domain::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS};
+use crate::domain::cases::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS};
 use crate::error::Error;
 use crate::supervision::store::zero_km::{SimilarCars, ZeroKmFilter};
 

@@ -4,8 +4,6 @@ use tongguan_storage::{IdempotentRequest, Result, Tx, on};
 use uuid::Uuid;
 
 use super::SupervisionStore;
-use crate::cases::domain::peer_events::AffectedCases;
-use crate::cases::domain::{Case, sandbox};
 use crate::cases::store::case::lock_case;
 use crate::cases::store::document_files::read_stored_hashes;
 use crate::cases::store::follow::{mark_for_reevaluation, mark_other_cases_for_reevaluation};
@@ -13,10 +11,12 @@ use crate::cases::store::settlements::{insert_settlement, reopen_settlements};
 use crate::cases::store::stop_orders::{read_stop_orders, save_stop_order};
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once};
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::{
     IssuedCertificate, lock_case_and_certificate, read_certificate, save_certificate,
 };
+use crate::domain::cases::peer_events::AffectedCases;
+use crate::domain::cases::{Case, sandbox};
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::supervision::domain::{
     DecisionContext, OfficerAction, RevocationReason, SettlementChange, revoke_certificate,

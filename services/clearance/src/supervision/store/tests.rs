@@ -6,10 +6,10 @@ use tongguan_vocabulary::StreamPosition;
 use uuid::Uuid;
 
 use super::SupervisionStore;
-use crate::cases::domain::Case;
 use crate::cases::store::subscribers::Subscription;
 use crate::cases::store::tests::{VIN, change_context, no_idempotency_key, sample_case};
 use crate::cases::store::{CaseStore, ChangeContext};
+use crate::domain::cases::Case;
 
 on_every_database! { crate::migrations();
     office_with_a_domestic_and_a_foreign_subscription_gets_each_event_once,

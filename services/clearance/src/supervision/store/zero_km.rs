@@ -4,8 +4,8 @@ use tongguan_storage::{Result, on};
 use uuid::Uuid;
 
 use super::{SupervisionScope, SupervisionStore};
-use crate::cases::domain::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS};
 use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
+use crate::domain::cases::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS};
 
 /// The conditions of a [`ZeroKmFilter`] on a case `c`, apart from the mileage. `$month` is the month by which it is selected.
 macro_rules! selected_cases {

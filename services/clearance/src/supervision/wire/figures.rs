@@ -7,9 +7,9 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::{FieldFault, PartialDate};
 
-use crate::cases::domain::State;
-use crate::cases::domain::exit::DeregistrationScore;
 use crate::cases::wire::responses::encode_state;
+use crate::domain::cases::State;
+use crate::domain::cases::exit::DeregistrationScore;
 use crate::supervision::service::figures::{
     PendingDeregistrationPage, PendingDeregistrationQuery, PendingDeregistrationView,
 };

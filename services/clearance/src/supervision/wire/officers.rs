@@ -4,10 +4,10 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::FieldFault;
 
-use crate::cases::domain::DecisionOutcome;
 use crate::cases::wire::enums::decode_decision_outcome;
 use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::wire::decode_traced_certificate_id;
+use crate::domain::cases::DecisionOutcome;
 use crate::supervision::domain::RevocationReason;
 use crate::supervision::service::officers::{DropProposalRequest, OfficerDecisionRequest};
 use crate::supervision::service::settlements::{EntryAction, SettlementRequest};

@@ -5,9 +5,9 @@ use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::FieldFault;
 
 use super::{decode_month, decode_supervision_query};
-use crate::cases::domain::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS, MAX_WATCHED_KM, ZERO_KM};
 use crate::cases::service::Page;
 use crate::cases::wire::responses::encode_state;
+use crate::domain::cases::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS, MAX_WATCHED_KM, ZERO_KM};
 use crate::supervision::service::shares::{AgeBand, Share, Shares};
 use crate::supervision::service::zero_km::ZeroKmRequest;
 use crate::supervision::store::zero_km::{ZeroKmCar, ZeroKmCount, ZeroKmGroup};

@@ -10,19 +10,19 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::{ApplicationPeriod, ExportLimits, PartialDate};
 
 use super::TradeData;
-use crate::cases::domain::Document;
-use crate::cases::domain::after_sales_letter;
-use crate::cases::domain::case::Case;
-use crate::cases::domain::checks;
-use crate::cases::domain::current_judgement::CurrentJudgement;
-use crate::cases::domain::decision::{Decision, DecisionResult, Reason};
-use crate::cases::domain::document::DocumentKind;
-use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
-use crate::cases::domain::reconcile::Reconciliation;
-use crate::cases::domain::state_chart::State;
-use crate::certificates::domain::caveats::Caveats;
-use crate::certificates::domain::certificate::CertificateState;
-use crate::certificates::domain::standing::Standing;
+use crate::domain::cases::Document;
+use crate::domain::cases::after_sales_letter;
+use crate::domain::cases::case::Case;
+use crate::domain::cases::checks;
+use crate::domain::cases::current_judgement::CurrentJudgement;
+use crate::domain::cases::decision::{Decision, DecisionResult, Reason};
+use crate::domain::cases::document::DocumentKind;
+use crate::domain::cases::evidence::{GatheredEvidence, InspectionEvidence};
+use crate::domain::cases::reconcile::Reconciliation;
+use crate::domain::cases::state_chart::State;
+use crate::domain::certificates::caveats::Caveats;
+use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::certificates::standing::Standing;
 
 /// Subject of a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

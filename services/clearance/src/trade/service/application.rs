@@ -5,13 +5,13 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Trade;
-use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation, RETURNED};
-use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::domain::{Case, DecisionOutcome};
 use crate::cases::service::findings::{Disclosure, evidence_for_exporter};
 use crate::cases::service::judge::car_history::HistoryUse;
 use crate::cases::service::rights::redact_case;
 use crate::cases::store::document_files::DocumentFile;
+use crate::domain::cases::car_history::timeline::{HistoryEntry, Observation, RETURNED};
+use crate::domain::cases::evidence::GatheredEvidence;
+use crate::domain::cases::{Case, DecisionOutcome};
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::peers::default_on_outage;

@@ -7,11 +7,11 @@ use uuid::Uuid;
 
 use super::edits::{copy_terms_to_keep, detach_withdrawn_cases};
 use super::{Car, MAX_CARS, PageRequest, Trade};
-use crate::cases::domain::State;
-use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::restored_copy::is_issuing_suspended;
+use crate::domain::cases::State;
+use crate::domain::cases::peer_events::AffectedCases;
 use crate::error::Error;
 use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::kept_terms::SaleTerms;

@@ -7,7 +7,7 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::{Car, Trade};
-use crate::cases::domain::{Case, State};
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 use crate::trade::domain::kept_terms::KeptTerms;
 use crate::trade::domain::scan::add_after_sales_terms;

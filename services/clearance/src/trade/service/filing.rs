@@ -5,7 +5,7 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::Trade;
-use crate::cases::domain::{Case, Document, DocumentKind};
+use crate::domain::cases::{Case, Document, DocumentKind};
 use crate::error::Error;
 
 /// Most filed documents that one car has at a time.

@@ -8,10 +8,10 @@ use uuid::Uuid;
 
 use super::cars::ensure_can_be_submitted;
 use super::{Car, CarResult, PageRequest, Trade};
-use crate::cases::domain::Exporter;
-use crate::cases::domain::evidence::VehicleEvidence;
-use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::service::Page;
+use crate::domain::cases::Exporter;
+use crate::domain::cases::evidence::VehicleEvidence;
+use crate::domain::cases::peer_events::AffectedCases;
 use crate::error::Error;
 use crate::trade::domain::{CarTerms, InspectionRequest};
 use crate::trade::store::lists::OrderReader;

@@ -5,12 +5,12 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::{CarResult, Trade};
-use crate::cases::domain::case::PermissionObstacle;
-use crate::cases::domain::sources::ExportStep;
-use crate::cases::domain::{Case, State};
 use crate::cases::service::rights::ensure_exporter_of_record;
-use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::service::requests::CorrectDeclarationRequest;
+use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::cases::sources::ExportStep;
+use crate::domain::cases::{Case, State};
+use crate::domain::certificates::certificate::CertificateRefusal;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 

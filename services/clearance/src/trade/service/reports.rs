@@ -11,14 +11,14 @@ use tongguan_vocabulary::{Country, FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::{Car, CarResult, Trade};
-use crate::cases::domain::case::PermissionObstacle;
-use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::{Case, DocumentKind, Event, State, state_chart};
 use crate::cases::service::rights::ensure_exporter_of_record;
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::service::CustomsInput;
 use crate::certificates::service::exits::check_event_date;
 use crate::certificates::service::requests::{ConsumeRequest, ExitRequest, ReserveRequest};
+use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::cases::exit::VehicleExit;
+use crate::domain::cases::{Case, DocumentKind, Event, State, state_chart};
+use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::error::Error;
 use crate::licences::domain::{Batch, MAX_VEHICLES};
 use crate::licences::service::requests::{LicenceInput, NewBatch, RecordLicenceRequest};

@@ -9,11 +9,11 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Trade;
-use crate::cases::domain::case::VehicleSummary;
-use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::domain::{Case, Document};
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::scan_readings::ScanState;
+use crate::domain::cases::case::VehicleSummary;
+use crate::domain::cases::evidence::GatheredEvidence;
+use crate::domain::cases::{Case, Document};
 use crate::error::Error;
 use crate::peers::default_on_outage;
 

@@ -11,22 +11,22 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Car, Trade};
-use crate::cases::domain::current_judgement::CurrentJudgement;
-use crate::cases::domain::decision::{DecisionInput, Reason, decide_case};
-use crate::cases::domain::evidence::{
-    CarFinding, GatheredEvidence, InspectionEvidence, InspectionHistory, MaintenanceEvidence,
-    VehicleEvidence,
-};
-use crate::cases::domain::findings::disclose_findings;
-use crate::cases::domain::reconcile::Reconciliation;
-use crate::cases::domain::reconcile::reconcile_sources;
-use crate::cases::domain::{Case, Decision, Document, State, checks, facts};
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::car_history::{CarRecordSet, HistoryUse};
 use crate::cases::service::rights::redact_case;
-use crate::certificates::domain::caveats::Caveats;
-use crate::certificates::domain::standing::Standing;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::current_judgement::CurrentJudgement;
+use crate::domain::cases::decision::{DecisionInput, Reason, decide_case};
+use crate::domain::cases::evidence::{
+    CarFinding, GatheredEvidence, InspectionEvidence, InspectionHistory, MaintenanceEvidence,
+    VehicleEvidence,
+};
+use crate::domain::cases::findings::disclose_findings;
+use crate::domain::cases::reconcile::Reconciliation;
+use crate::domain::cases::reconcile::reconcile_sources;
+use crate::domain::cases::{Case, Decision, Document, State, checks, facts};
+use crate::domain::certificates::caveats::Caveats;
+use crate::domain::certificates::standing::Standing;
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
 use crate::trade::domain::doubts::{warn_of_hard_document, warn_of_misfit_code};

@@ -10,7 +10,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::TradeStore;
-use crate::cases::domain::text::normalise_text;
+use crate::domain::cases::text::normalise_text;
 use crate::trade::domain::kept_terms::KeptTerms;
 
 impl TradeStore {

@@ -17,10 +17,10 @@ use uuid::Uuid;
 use super::TradeStore;
 use super::cars::TermsRow;
 use super::search::{SearchWord, push_reach, push_search_word};
-use crate::cases::domain::State;
 use crate::cases::store::list::{ALL_REAL_TENANTS, IS_AGENT_OR_EXPORTER};
 use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 use crate::cases::store::sales::HAS_SUCCESSOR;
+use crate::domain::cases::State;
 use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::Stage;
 

@@ -6,7 +6,7 @@ use tongguan_storage::{self as storage, Packed, Result, build_query, decode_reco
 use uuid::Uuid;
 
 use super::TradeStore;
-use crate::cases::domain::text::normalise_text;
+use crate::domain::cases::text::normalise_text;
 use crate::licences::domain::Batch;
 use crate::trade::domain::Price;
 

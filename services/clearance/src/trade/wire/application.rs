@@ -6,8 +6,8 @@ use tongguan_vocabulary::Clock;
 use tongguan_vocabulary::evidence::AdmittedBy;
 
 use super::cars::encode_sale_warnings;
-use crate::cases::domain::evidence::{InspectionEvidence, VehicleEvidence};
 use crate::cases::wire::{encode_case, encode_reconciliation};
+use crate::domain::cases::evidence::{InspectionEvidence, VehicleEvidence};
 use crate::licences::wire::encode_batch;
 use crate::trade::service::application::{Application, ApplicationCar};
 use crate::wire::text_or_empty;

@@ -5,14 +5,14 @@ use tongguan_cars::evidence::encode_findings;
 use tongguan_rpc::wire;
 use tongguan_vocabulary::Clock;
 
-use crate::cases::domain::evidence::VehicleEvidence;
-use crate::cases::domain::{DocumentKind, State};
 use crate::cases::service::Page;
 use crate::cases::wire::decisions::encode_reason;
 use crate::cases::wire::encode_document;
 use crate::cases::wire::responses::encode_state;
 use crate::certificates::wire::encode_without_envelope;
 use crate::certificates::wire::warnings::encode_caveats;
+use crate::domain::cases::evidence::VehicleEvidence;
+use crate::domain::cases::{DocumentKind, State};
 use crate::licences::domain::{Batch, OfficialNumbers};
 use crate::licences::wire::{encode_batch, encode_number_warnings};
 use crate::trade::domain::Stage;

@@ -9,10 +9,10 @@ use uuid::Uuid;
 
 use super::clauses::{decode_clauses, encode_clauses};
 use super::{decode_choice, decode_facts};
-use crate::cases::domain::{ExporterKind, Trip, checks};
 use crate::cases::service::Page;
 use crate::cases::wire::compliance::{CREDIT_STATE_PREFIX, MAX_APPRAISERS};
 use crate::cases::wire::enums::{decode_exporter_kind, encode_exporter_kind};
+use crate::domain::cases::{ExporterKind, Trip, checks};
 use crate::trade::domain::buyer::is_same_spelling;
 use crate::trade::domain::clauses::Clauses;
 use crate::trade::domain::number_series::NumberSeries;

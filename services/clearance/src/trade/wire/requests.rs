@@ -8,12 +8,12 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::{decode_facts, decode_page};
-use crate::cases::domain::document::{MAX_FILE_NAME_CHARS, ServiceOutlet};
-use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::{DocumentContent, DocumentKind, State};
 use crate::cases::wire::documents::decode_statements;
 use crate::cases::wire::paper_report::{ReportHeader, check_paper_report};
 use crate::cases::wire::requests::{decode_trip, is_commodity_code};
+use crate::domain::cases::document::{MAX_FILE_NAME_CHARS, ServiceOutlet};
+use crate::domain::cases::exit::VehicleExit;
+use crate::domain::cases::{DocumentContent, DocumentKind, State};
 use crate::licences::domain::BatchState;
 use crate::licences::service::requests::LicenceInput;
 use crate::licences::wire::decode_state_of_batch;

@@ -7,17 +7,17 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use stateright::{Checker as _, HasDiscoveries, Model, Property};
-use tongguan_clearance::cases::domain::authorities::Authorities;
-use tongguan_clearance::cases::domain::decision::{self, DecisionResult};
-use tongguan_clearance::cases::domain::document::IssuerKind;
-use tongguan_clearance::cases::domain::stop_order::{self, StopOrder};
-use tongguan_clearance::cases::domain::{
-    Case, Decision, DecisionOutcome, Document, DocumentContent, DocumentKind, Event, State, blocker,
-};
-use tongguan_clearance::certificates::domain::certificate::CertificateState;
 use tongguan_clearance::supervision::domain::{
     self as officers, DecisionContext, Officer, OfficerAction, RevocationReason,
 };
+use tongguan_clearance_domain::cases::authorities::Authorities;
+use tongguan_clearance_domain::cases::decision::{self, DecisionResult};
+use tongguan_clearance_domain::cases::document::IssuerKind;
+use tongguan_clearance_domain::cases::stop_order::{self, StopOrder};
+use tongguan_clearance_domain::cases::{
+    Case, Decision, DecisionOutcome, Document, DocumentContent, DocumentKind, Event, State, blocker,
+};
+use tongguan_clearance_domain::certificates::certificate::CertificateState;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 

@@ -8,15 +8,15 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use time::{Date, Duration, OffsetDateTime};
-use tongguan_clearance::cases::domain::case::{
+use tongguan_clearance_domain::cases::case::{
     Case, DeclaredFacts, Exporter, ExporterKind, Licence, Trip,
 };
-use tongguan_clearance::cases::domain::decision::Decision;
-use tongguan_clearance::cases::domain::reconcile::Reconciliation;
-use tongguan_clearance::cases::domain::state_chart::next_state;
-use tongguan_clearance::cases::domain::verdict::MarketOutcome;
-use tongguan_clearance::cases::domain::{DecisionOutcome, Event, State};
-use tongguan_clearance::certificates::domain::certificate::CertificateState;
+use tongguan_clearance_domain::cases::decision::Decision;
+use tongguan_clearance_domain::cases::reconcile::Reconciliation;
+use tongguan_clearance_domain::cases::state_chart::next_state;
+use tongguan_clearance_domain::cases::verdict::MarketOutcome;
+use tongguan_clearance_domain::cases::{DecisionOutcome, Event, State};
+use tongguan_clearance_domain::certificates::certificate::CertificateState;
 use uuid::Uuid;
 
 const START: OffsetDateTime = time::macros::datetime!(2026-03-02 04:00 UTC);
@@ -409,7 +409,7 @@ pub(super) fn sample_decision(outcome: DecisionOutcome) -> Decision {
         evaluations: Vec::new(),
         engine: String::new(),
         evidence: Vec::new(),
-        facts: tongguan_clearance::cases::domain::evidence::FactMap::new(),
+        facts: tongguan_clearance_domain::cases::evidence::FactMap::new(),
         fact_sources: None,
         inputs_sha256: String::new(),
         decided_by: "engine".into(),

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use time::macros::date;
-use tongguan_clearance::cases::domain::case::{Case, Licence, RetryWait};
-use tongguan_clearance::cases::domain::exit::{VehicleExit, deregistration_deadline};
-use tongguan_clearance::cases::domain::{DecisionOutcome, Event, State};
+use tongguan_clearance_domain::cases::case::{Case, Licence, RetryWait};
+use tongguan_clearance_domain::cases::exit::{VehicleExit, deregistration_deadline};
+use tongguan_clearance_domain::cases::{DecisionOutcome, Event, State};
 use uuid::Uuid;
 
 use super::GUARDED;

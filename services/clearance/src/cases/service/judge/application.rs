@@ -9,9 +9,9 @@ use uuid::Uuid;
 
 use super::Judge;
 use super::current_evidence::CurrentEvidence;
-use crate::cases::domain::decision::ChangeAfterDecision;
-use crate::cases::domain::judgement::Judgement;
-use crate::cases::domain::{Case, State};
+use crate::domain::cases::decision::ChangeAfterDecision;
+use crate::domain::cases::judgement::Judgement;
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 
 /// The application for which cars are judged.

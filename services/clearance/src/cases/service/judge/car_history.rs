@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
-use crate::cases::domain::car_history::{CarHistory, VinRecords};
-use crate::cases::domain::earlier_vin::{EarlierVin, ask_authority_about_earlier_vin};
-use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::domain::{Case, sandbox};
+use crate::domain::cases::car_history::{CarHistory, VinRecords};
+use crate::domain::cases::earlier_vin::{EarlierVin, ask_authority_about_earlier_vin};
+use crate::domain::cases::evidence::GatheredEvidence;
+use crate::domain::cases::{Case, sandbox};
 use crate::error::Error;
 use crate::peers::default_on_outage;
 

@@ -8,21 +8,21 @@ use tongguan_certificate::Digest;
 use tongguan_vocabulary::Tenant;
 
 use super::Judge;
-use crate::cases::domain::case::VehicleSummary;
-use crate::cases::domain::compliance::ComplianceStatus;
-use crate::cases::domain::correction::Correction;
-use crate::cases::domain::decision::{
+use crate::domain::cases::case::VehicleSummary;
+use crate::domain::cases::compliance::ComplianceStatus;
+use crate::domain::cases::correction::Correction;
+use crate::domain::cases::decision::{
     self, Decision, DecisionInput, ENGINE, EvidenceReference, RulePackReference,
 };
-use crate::cases::domain::evidence::{
+use crate::domain::cases::evidence::{
     FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
     RulesEvaluation, VehicleEvidence,
 };
-use crate::cases::domain::journal::StepKind;
-use crate::cases::domain::reconcile::Reconciliation;
-use crate::cases::domain::sources::derive_fact_sources;
-use crate::cases::domain::verdict::EvidenceOrigin;
-use crate::cases::domain::{Case, checks, facts, sandbox};
+use crate::domain::cases::journal::StepKind;
+use crate::domain::cases::reconcile::Reconciliation;
+use crate::domain::cases::sources::derive_fact_sources;
+use crate::domain::cases::verdict::EvidenceOrigin;
+use crate::domain::cases::{Case, checks, facts, sandbox};
 use crate::error::Error;
 
 /// The result of one step.
@@ -311,7 +311,7 @@ fn parse_json<T: DeserializeOwned>(output: &str) -> Result<T, Error> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cases::domain::reconcile::tests::sample_case;
+    use crate::samples::sample_case;
 
     #[test]
     fn step_input_built_from_cached_json_equals_direct_serialisation() {

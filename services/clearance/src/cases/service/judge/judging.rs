@@ -10,14 +10,14 @@ use tongguan_vocabulary::{CN_EXPORT, Tenant};
 use super::Judge;
 use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::{EvidenceSet, StepOutput};
-use crate::cases::domain::Case;
-use crate::cases::domain::car_history::STRANGERS_CLAIM;
-use crate::cases::domain::current_judgement::CurrentJudgement;
-use crate::cases::domain::decision::Decision;
-use crate::cases::domain::evidence::{FactMap, RulesEvaluation};
-use crate::cases::domain::journal::{StepKind, StepOutcome};
-use crate::cases::domain::judgement::{Judgement, JudgementInput, RulesResult, judge_car};
-use crate::cases::domain::reconcile::reconcile_sources;
+use crate::domain::cases::Case;
+use crate::domain::cases::car_history::STRANGERS_CLAIM;
+use crate::domain::cases::current_judgement::CurrentJudgement;
+use crate::domain::cases::decision::Decision;
+use crate::domain::cases::evidence::{FactMap, RulesEvaluation};
+use crate::domain::cases::journal::{StepKind, StepOutcome};
+use crate::domain::cases::judgement::{Judgement, JudgementInput, RulesResult, judge_car};
+use crate::domain::cases::reconcile::reconcile_sources;
 use crate::error::Error;
 
 /// How many cars are judged concurrently.

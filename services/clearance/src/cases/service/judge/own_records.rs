@@ -6,11 +6,11 @@ use tongguan_vocabulary::{Tenant, Vin, is_sample_vin};
 use uuid::Uuid;
 
 use super::Judge;
-use crate::cases::domain::authorities::find_ban_overridden_without_authority;
-use crate::cases::domain::blocker::ExportBlocker;
-use crate::cases::domain::car_history::Reopening;
-use crate::cases::domain::own_records::OwnRecords;
-use crate::cases::domain::{Case, stop_order};
+use crate::domain::cases::authorities::find_ban_overridden_without_authority;
+use crate::domain::cases::blocker::ExportBlocker;
+use crate::domain::cases::car_history::Reopening;
+use crate::domain::cases::own_records::OwnRecords;
+use crate::domain::cases::{Case, stop_order};
 use crate::error::Error;
 
 impl Judge {

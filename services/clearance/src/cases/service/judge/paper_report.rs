@@ -5,9 +5,9 @@ use std::borrow::Cow;
 use tongguan_vocabulary::Tenant;
 
 use super::Judge;
-use crate::cases::domain::Case;
-use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::store::document_files::DocumentFileStore;
+use crate::domain::cases::Case;
+use crate::domain::cases::evidence::GatheredEvidence;
 use crate::error::Error;
 
 impl Judge {

@@ -9,8 +9,8 @@ use super::Judge;
 use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::EvidenceSet;
 use super::judging::{JudgedCase, JudgingContext, MAX_CONCURRENT, Purpose};
-use crate::cases::domain::Case;
-use crate::cases::domain::decision::ENGINE;
+use crate::domain::cases::Case;
+use crate::domain::cases::decision::ENGINE;
 use crate::error::Error;
 
 impl JudgedCase {

@@ -10,20 +10,20 @@ use tongguan_vocabulary::{Tenant, Vin};
 use super::Judge;
 use super::car_history::{CarRecordSet, HistoryUse};
 use super::evidence_set::EvidenceSet;
-use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
-use crate::cases::domain::car_history::CarHistory;
-use crate::cases::domain::correction::{
+use crate::cases::store::exports::DisputedExport;
+use crate::cases::store::file_owners::{FileOwner, vehicle_specific_files};
+use crate::domain::cases::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use crate::domain::cases::car_history::CarHistory;
+use crate::domain::cases::correction::{
     self, ChangedValues, Correction, CorrectionStatus, CurrentSubmission, EarlierSubmission, Gain,
     SubmissionChanges,
 };
-use crate::cases::domain::decision::{self, DecisionInput};
-use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
-use crate::cases::domain::reconcile::Reconciliation;
-use crate::cases::domain::report_number::ReportNumberClaim;
-use crate::cases::domain::stop_order::StopOrder;
-use crate::cases::domain::{Case, findings, paper_report, sandbox};
-use crate::cases::store::exports::DisputedExport;
-use crate::cases::store::file_owners::{FileOwner, vehicle_specific_files};
+use crate::domain::cases::decision::{self, DecisionInput};
+use crate::domain::cases::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
+use crate::domain::cases::reconcile::Reconciliation;
+use crate::domain::cases::report_number::ReportNumberClaim;
+use crate::domain::cases::stop_order::StopOrder;
+use crate::domain::cases::{Case, findings, paper_report, sandbox};
 use crate::error::Error;
 
 /// Extra evaluations for one submission. Further changes count as favourable without one.

@@ -6,10 +6,10 @@ use tongguan_vocabulary::{Tenant, day_in_china};
 use uuid::Uuid;
 
 use super::{VIN, change_context, no_idempotency_key};
-use crate::cases::domain::State;
 use crate::cases::store::exports::{CertifiedCase, PendingExport, SELECT_CERTIFIED};
 use crate::cases::store::list::{CaseFilter, WAITS_FOR_OFFICER};
 use crate::cases::store::{CaseStore, ChangeContext, case, owning_tenant};
+use crate::domain::cases::State;
 use crate::error::Error;
 
 on_every_database! { crate::migrations();

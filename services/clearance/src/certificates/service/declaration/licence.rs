@@ -10,11 +10,11 @@ use uuid::Uuid;
 
 use super::ExportDeclaration;
 use super::lines::NamedCar;
-use crate::cases::domain::Case;
 use crate::certificates::service::Certificates;
 use crate::certificates::service::standing::CertifiedCar;
 use crate::certificates::store::IssuedCertificate;
 use crate::certificates::store::moves::take_last_certificate;
+use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 

@@ -13,11 +13,11 @@ use super::{
     CarName, DeclarationAction, DeclarationCall, DeclarationLine, DeclarationStatus, DeclaredCar,
     ExportDeclaration,
 };
-use crate::certificates::domain::car::Witness;
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::service::rivals::list_conflicts_within_licence;
 use crate::certificates::service::standing::CertifiedCar;
 use crate::certificates::service::{Certificates, compare_with_car};
+use crate::domain::certificates::car::Witness;
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 

@@ -8,9 +8,9 @@ use tongguan_rpc::Violation;
 use tongguan_vocabulary::Vin;
 
 use super::DeclarationRequest;
-use crate::cases::domain::evidence::CarFinding;
-use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::evidence::CarFinding;
+use crate::domain::certificates::caveats::Caveats;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 

@@ -14,7 +14,6 @@ use tongguan_testkit::{noon, on_every_database};
 use uuid::Uuid;
 
 use super::issued_certificate;
-use crate::cases::domain::{Case, Event};
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::tests::{
@@ -23,10 +22,11 @@ use crate::cases::store::tests::{
 };
 use crate::cases::store::work::WorkQueue;
 use crate::cases::store::{AuditEvent, CaseStore};
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::issue::{LogSigningContext, PendingCertificate};
 use crate::certificates::store::log::LogStore;
 use crate::certificates::store::{CertificateStore, IssuedCertificate, SignedCertificate};
+use crate::domain::cases::{Case, Event};
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 
 on_every_database! { crate::migrations();

@@ -6,11 +6,11 @@ use tongguan_testkit::{noon, on_every_database};
 use uuid::Uuid;
 
 use super::issuing::{TestIssuer, VINS, numbered_id};
-use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::tests::{change_context, no_idempotency_key, sample_case, tenant};
 use crate::cases::store::{AuditEvent, CaseStore};
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::{CertificateStore, IssuedCertificate, insert_certificates};
+use crate::domain::cases::{Case, Event, State};
+use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
 use crate::licences::store::LicenceStore;

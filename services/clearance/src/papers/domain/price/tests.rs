@@ -6,9 +6,9 @@ use serde_json::json;
 use tongguan_papers::Car;
 
 use super::*;
-use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::domain::reconcile::tests::sample_case;
+use crate::domain::cases::evidence::GatheredEvidence;
 use crate::papers::domain::values::collect_paper_values;
+use crate::samples::sample_case;
 use crate::trade::domain::entered::EnteredValues;
 use crate::trade::domain::{Buyer, CarTerms, Contract, TradeData};
 

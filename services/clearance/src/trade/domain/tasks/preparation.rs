@@ -9,14 +9,14 @@ use super::{
     Assessment, MissingItem, Task, TaskAction, TaskKind, TaskListInput, TaskParty, TaskState,
     application_period,
 };
-use crate::cases::domain::checks;
-use crate::cases::domain::decision::{DecisionOutcome, Reason, ReasonSeverity, RequestedDocument};
-use crate::cases::domain::document::DocumentKind;
-use crate::cases::domain::evidence::{InspectionEvidence, MissingFact, VehicleEvidence};
-use crate::cases::domain::reconcile::Severity;
-use crate::cases::domain::state_chart::State;
-use crate::cases::domain::text::is_foreign_language;
-use crate::cases::domain::verdict::{RuleEffect, RuleVerdict};
+use crate::domain::cases::checks;
+use crate::domain::cases::decision::{DecisionOutcome, Reason, ReasonSeverity, RequestedDocument};
+use crate::domain::cases::document::DocumentKind;
+use crate::domain::cases::evidence::{InspectionEvidence, MissingFact, VehicleEvidence};
+use crate::domain::cases::reconcile::Severity;
+use crate::domain::cases::state_chart::State;
+use crate::domain::cases::text::is_foreign_language;
+use crate::domain::cases::verdict::{RuleEffect, RuleVerdict};
 use crate::trade::domain::scan::PRINTED_CONTRACT_LANGUAGE;
 
 /// The reason that warns of a blank file. It blocks nothing, so no missing document shows it.

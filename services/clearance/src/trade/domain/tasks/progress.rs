@@ -6,13 +6,13 @@ use super::{
     Task, TaskAction, TaskKind, TaskListInput, TaskParty, application_period, export_limits,
     last_day_to_ship,
 };
-use crate::cases::domain::case::Case;
-use crate::cases::domain::checks::find_age_limit_of_report;
-use crate::cases::domain::decision::{Reason, ReasonSeverity};
-use crate::cases::domain::reason::BilingualSentence;
-use crate::cases::domain::state_chart::State;
-use crate::certificates::domain::certificate::CertificateState;
-use crate::certificates::domain::standing::Standing;
+use crate::domain::cases::case::Case;
+use crate::domain::cases::checks::find_age_limit_of_report;
+use crate::domain::cases::decision::{Reason, ReasonSeverity};
+use crate::domain::cases::reason::BilingualSentence;
+use crate::domain::cases::state_chart::State;
+use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::certificates::standing::Standing;
 
 pub(super) fn list_tasks_after_decision(situation: TaskListInput<'_>) -> [Task; 3] {
     [
@@ -314,8 +314,8 @@ mod tests {
     use time::macros::date;
 
     use super::*;
-    use crate::cases::domain::reconcile::tests::sample_case;
-    use crate::certificates::domain::caveats::Caveats;
+    use crate::domain::certificates::caveats::Caveats;
+    use crate::samples::sample_case;
     use crate::trade::domain::TradeData;
     use crate::trade::domain::tasks::TaskState;
 

@@ -1,9 +1,9 @@
 //! Changes of a certificate in the model: reserved, used, revoked, replaced; and the exit afterwards.
 
 use time::Duration;
-use tongguan_clearance::cases::domain::exit::{VehicleExit, deregistration_deadline};
-use tongguan_clearance::cases::domain::{Event, State};
-use tongguan_clearance::certificates::domain::certificate::{CertificateState, Reservation};
+use tongguan_clearance_domain::cases::exit::{VehicleExit, deregistration_deadline};
+use tongguan_clearance_domain::cases::{Event, State};
+use tongguan_clearance_domain::certificates::certificate::{CertificateState, Reservation};
 use uuid::Uuid;
 
 use super::{CommitPart, DAY, ModelState, START};

@@ -1,9 +1,9 @@
 //! Steps of a worker in the model: claim, re-evaluate, gather, decide, certify; the worker can pause or die between any two steps.
 
 use time::Duration;
-use tongguan_clearance::cases::domain::case::RetryWait;
-use tongguan_clearance::cases::domain::{DecisionOutcome, Event, State};
-use tongguan_clearance::certificates::domain::certificate::CertificateState;
+use tongguan_clearance_domain::cases::case::RetryWait;
+use tongguan_clearance_domain::cases::{DecisionOutcome, Event, State};
+use tongguan_clearance_domain::certificates::certificate::CertificateState;
 use uuid::Uuid;
 
 use super::{

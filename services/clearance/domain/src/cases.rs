@@ -1,0 +1,48 @@
+//! The case of one car: its state chart, documents, checks, decision and judgement.
+
+pub mod admitted_bars;
+pub mod after_sales_letter;
+pub mod authorities;
+pub mod blocker;
+pub mod border_record;
+pub mod calendar;
+pub mod car_history;
+pub mod case;
+pub mod checks;
+pub mod compliance;
+pub mod correction;
+pub mod current_judgement;
+pub mod decision;
+pub mod document;
+pub mod earlier_evidence;
+pub mod earlier_vin;
+pub mod evidence;
+pub mod exit;
+pub mod facts;
+pub mod findings;
+pub mod ground;
+pub mod journal;
+pub mod judgement;
+pub mod maintenance_printout;
+pub mod mandate;
+pub mod own_records;
+pub mod paper_report;
+pub mod peer_events;
+pub mod reason;
+pub mod reconcile;
+mod record_id;
+pub mod report_number;
+pub mod sale;
+pub mod sandbox;
+pub mod sources;
+pub mod state_chart;
+pub mod stop_order;
+pub mod text;
+pub mod verdict;
+pub mod zero_km;
+
+pub use case::{Case, DeclaredFacts, Exporter, ExporterKind, Trip};
+pub use decision::{Decision, DecisionOutcome};
+pub use document::{Document, DocumentContent, DocumentKind};
+pub use record_id::RecordId;
+pub use state_chart::{Event, IllegalTransition, State};

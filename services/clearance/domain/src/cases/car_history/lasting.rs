@@ -1,0 +1,111 @@
+//! The parts of a case that its car's other cases may read.
+
+use crate::cases::{Case, DeclaredFacts, Trip};
+
+impl Case {
+    /// Reduces a case to what follows its car. The pattern has no `..`, so a new field does not compile until it is placed here.
+    #[must_use]
+    pub fn into_history(self) -> Self {
+        let Self {
+            // These fields identify and date the case.
+            id,
+            vin,
+            destination,
+            exporter,
+            agent,
+            state,
+            round,
+            created_at,
+            submitted_at,
+            updated_at,
+            // These fields describe the car. The decision has the declared facts and the vehicle as they were submitted.
+            documents,
+            decision,
+            past_submissions,
+            corrections,
+            former_vins,
+            earlier_evidence,
+            barred,
+            blockers,
+            late_blockers,
+            // These waive nothing in another case. They show who has won a dispute about the car.
+            waived_blockers,
+            // Each submission derives these anew.
+            declared: _,
+            vehicle: _,
+            low_mileages: _,
+            has_new_meter: _,
+            is_self_settled: _,
+            compliance: _,
+            admitted_bars: _,
+            obsolete_scans: _,
+            provenance: _,
+            // Officers' answers and agents' mandates hold for one case. A proposed refusal is also a stop order, which follows the car.
+            override_proposal: _,
+            accepted_change: _,
+            settled_questions: _,
+            suspended_because: _,
+            grounds: _,
+            inspection_to_confirm: _,
+            mandate_history: _,
+            waiting_mandates: _,
+            // The sale, with its licence and its certificate.
+            reference: _,
+            trip: _,
+            exporters_customs_values: _,
+            has_unjudged_trip: _,
+            is_sale_cancelled: _,
+            batch: _,
+            licence: _,
+            submitted_on: _,
+            applied_on: _,
+            certificate: _,
+            certificate_until: _,
+            certificate_limit: _,
+            certified_at: _,
+            reserved_until: _,
+            // The store itself keeps a car from leaving twice.
+            by_authority: _,
+            is_certificate_used: _,
+            exit: _,
+            is_exit_reported_afterwards: _,
+            has_attested_arrival: _,
+            deregister_by: _,
+            deregistered: _,
+            deregistration_document: _,
+            // The service's own work.
+            steps: _,
+            retry_wait: _,
+            remind_at: _,
+            version: _,
+            offices: _,
+        } = self;
+
+        Self {
+            agent,
+            state,
+            documents,
+            round,
+            decision,
+            barred,
+            blockers,
+            late_blockers,
+            waived_blockers,
+            corrections,
+            past_submissions,
+            former_vins,
+            earlier_evidence,
+            submitted_at,
+            updated_at,
+            ..Self::open(
+                id,
+                vin,
+                destination,
+                exporter,
+                Trip::default(),
+                DeclaredFacts::new(),
+                created_at,
+            )
+        }
+    }
+}

@@ -1,0 +1,10 @@
+//! The rules of clearance, as pure synchronous functions without I/O, clock or id generation.
+//!
+//! Each module has the rules of one feature. The service `tongguan-clearance` has a module of the
+//! same name, which loads the records, calls these rules and stores the result.
+
+pub mod cases;
+pub mod certificates;
+mod named_enum;
+#[cfg(test)]
+mod samples;
