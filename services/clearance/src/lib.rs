@@ -10,7 +10,7 @@ pub mod failpoints;
 #[cfg(not(feature = "fail-points"))]
 mod failpoints;
 pub mod invariants;
-pub mod licences;
+mod licences;
 mod lost_keys;
 mod manufacturers;
 mod metrics;

@@ -5,6 +5,7 @@
 
 pub mod cases;
 pub mod certificates;
+pub mod licences;
 mod named_enum;
 #[cfg(test)]
 mod samples;

@@ -26,7 +26,7 @@ use crate::certificates::service::requests::{
 use crate::certificates::service::{Certificates, CustomsInput};
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::certificates::certificate::{CertificateState, Reservation};
-use crate::licences::domain::OfficialNumbers;
+use crate::domain::licences::OfficialNumbers;
 use crate::licences::wire::encode_number_warnings;
 use crate::wire::numbers::decode_declaration_number;
 use crate::wire::{

@@ -20,8 +20,8 @@ use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::write::write_cases;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, answer_once};
 use crate::domain::cases::Case;
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 
 const SELECT_BATCH: &str = "
     select case when packed is null then body end, packed

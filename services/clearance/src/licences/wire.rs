@@ -8,8 +8,8 @@ use uuid::Uuid;
 
 use crate::cases::wire::encode_case;
 use crate::domain::cases::Case;
-use crate::licences::domain::OfficialNumbers;
-use crate::licences::domain::{Batch, BatchState, BatchWarning, LicenceScheduleLine, MAX_VEHICLES};
+use crate::domain::licences::OfficialNumbers;
+use crate::domain::licences::{Batch, BatchState, BatchWarning, LicenceScheduleLine, MAX_VEHICLES};
 use crate::licences::service::requests::{
     AddToBatchRequest, BatchStepRequest, LicenceInput, RecordLicenceRequest,
 };

@@ -9,8 +9,8 @@ use super::Certificates;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 /// Lists the conflicts between a declaration and the licence's own cars. `cars` has at least the
 /// reserved and used cars, with their states as of now.

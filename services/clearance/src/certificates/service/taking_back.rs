@@ -12,8 +12,8 @@ use crate::domain::cases::decision::ChangeAfterDecision;
 use crate::domain::cases::ground::Ground;
 use crate::domain::cases::{Case, State};
 use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 impl Certificates {
     /// Revokes the certificates of a licence, and makes its batch wait for a licence again, if

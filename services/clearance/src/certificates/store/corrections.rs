@@ -14,8 +14,8 @@ use crate::certificates::store as certificates;
 use crate::domain::cases::Case;
 use crate::domain::cases::peer_events::AffectedCases;
 use crate::domain::certificates::certificate::CertificateRefusal;
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store as batches;
 
 impl CertificateStore {

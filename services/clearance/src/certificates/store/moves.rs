@@ -20,8 +20,8 @@ use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_cases;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once};
 use crate::domain::cases::Case;
+use crate::domain::licences::{Batch, MAX_VEHICLES};
 use crate::error::Error;
-use crate::licences::domain::{Batch, MAX_VEHICLES};
 use crate::licences::store::{read_batch, record_customs_clearance};
 
 /// A locked case with its certificate, whose state is as of the change.

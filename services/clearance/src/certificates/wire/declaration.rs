@@ -21,7 +21,7 @@ use crate::certificates::service::declaration::{
     DeclaredCar, ExportDeclaration,
 };
 use crate::domain::certificates::certificate::CertificateState;
-use crate::licences::domain::{Batch, MAX_VEHICLES, OfficialNumbers};
+use crate::domain::licences::{Batch, MAX_VEHICLES, OfficialNumbers};
 use crate::licences::wire::encode_number_warnings;
 use crate::wire::numbers::{MAX_NUMBER_CHARS, decode_declaration_number};
 use crate::wire::{decode_request_id, text_or_empty};

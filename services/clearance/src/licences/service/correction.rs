@@ -6,8 +6,8 @@ use uuid::Uuid;
 use super::{Licences, ensure_state};
 use crate::cases::store::AuditEvent;
 use crate::domain::cases::{Case, State};
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 
 impl Licences {
     /// Stores the number in the batch, and in its cases that have no certificate yet. `caller` must already act within the owning

@@ -6,8 +6,8 @@ use uuid::Uuid;
 use super::{Licences, ensure_state};
 use crate::domain::cases::Case;
 use crate::domain::cases::case::PermissionObstacle;
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 
 /// Who else has a licence number.
 #[derive(Clone, Copy, PartialEq, Eq)]

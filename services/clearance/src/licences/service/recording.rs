@@ -11,9 +11,9 @@ use super::{Licences, ensure_state, find_unready_cases};
 use crate::cases::store::AuditEvent;
 use crate::domain::cases::authorities::Authorities;
 use crate::domain::cases::{Case, DecisionOutcome, State};
+use crate::domain::licences::amendment::check_licence_covers_trip;
+use crate::domain::licences::{Batch, BatchState, RecordedLicence};
 use crate::error::Error;
-use crate::licences::domain::amendment::check_licence_covers_trip;
-use crate::licences::domain::{Batch, BatchState, RecordedLicence};
 use crate::licences::store::BatchChange;
 
 impl Licences {

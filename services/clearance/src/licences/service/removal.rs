@@ -4,8 +4,8 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::{Licences, ensure_own_batch};
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 impl Licences {
     /// Takes cases out of a batch. Only its exporter may do so.

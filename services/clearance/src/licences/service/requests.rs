@@ -5,7 +5,7 @@ use time::Date;
 use tongguan_vocabulary::{Country, latest_licence_end_date};
 use uuid::Uuid;
 
-use crate::licences::domain::RecordedLicence;
+use crate::domain::licences::RecordedLicence;
 
 #[derive(Debug, Clone)]
 pub(crate) struct NewBatch {

@@ -6,8 +6,8 @@ use super::requests::BatchStepRequest;
 use super::{Licences, ensure_state};
 use crate::cases::store::AuditEvent;
 use crate::domain::cases::Case;
+use crate::domain::licences::{Batch, BatchReturn, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchReturn, BatchState};
 
 impl Licences {
     /// Opens a submitted batch again, with a reason for its exporter. No car is stopped.

@@ -10,8 +10,8 @@ use crate::cases::service::judge::application::Application;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::exports::ExportGate;
 use crate::domain::cases::Case;
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 
 /// The submission of a batch whose cases were judged for its day.
 pub(super) struct CheckedSubmission {

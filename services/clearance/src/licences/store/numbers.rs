@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use super::LicenceStore;
 use crate::cases::store::owning_tenant::RecordKey;
-use crate::licences::domain::Batch;
+use crate::domain::licences::Batch;
 
 /// Maximum number of cases found by one number.
 pub(crate) const MAX_CASES: usize = 5_000;

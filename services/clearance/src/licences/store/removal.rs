@@ -7,8 +7,8 @@ use super::apply_batch_changes;
 use super::{LicenceStore, ensure_state, read_batch, save_batch};
 use crate::cases::store::{AuditEvent, ChangeContext};
 use crate::domain::cases::Case;
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 
 impl LicenceStore {
     pub(crate) async fn remove_cases(

@@ -10,7 +10,7 @@ use super::LicenceStore;
 use crate::cases::store::tests::{VIN, change_context, no_idempotency_key, sample_case, tenant};
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::domain::cases::{Case, Event, State};
-use crate::licences::domain::Batch;
+use crate::domain::licences::Batch;
 
 on_every_database! { crate::migrations();
     steps_in_one_write_keep_their_own_events_and_versions,

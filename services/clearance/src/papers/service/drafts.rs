@@ -11,8 +11,8 @@ use uuid::Uuid;
 
 use super::cars::CarsForPapers;
 use super::{Papers, SelectedCases};
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 /// What one call has read and drafted for one caller. A contract of 200 cars takes long to draft,
 /// and each of its prints is compared with the same draft.

@@ -9,8 +9,8 @@ use uuid::Uuid;
 
 use super::Sales;
 use crate::domain::cases::Case;
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::ensure_state;
 use crate::sales::store::amendment::{AmendedEntry, AmendmentWrite, CorrectedVin};
 use crate::trade::domain::Price;

@@ -13,8 +13,8 @@ use super::views::{CarView, ViewOptions};
 use super::{PageRequest, Trade};
 use crate::cases::service::Page;
 use crate::cases::service::rights::{agent_credit_code, visible_exporter};
+use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::{DEREGISTRATION_NOTICE_DAYS, Stage};
 use crate::trade::store::lists::{CarFilter, CaseWithStage, ListScope};
 

@@ -11,8 +11,8 @@ use crate::domain::cases::case::PermissionObstacle;
 use crate::domain::cases::sources::ExportStep;
 use crate::domain::cases::{Case, State};
 use crate::domain::certificates::certificate::CertificateRefusal;
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 /// The certificate of a case whose licence has another number, unless the case has ended without an export.
 fn certificate_with_other_licence(case: &Case, number: &str) -> Option<Uuid> {

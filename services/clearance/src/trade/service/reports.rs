@@ -19,8 +19,8 @@ use crate::domain::cases::case::PermissionObstacle;
 use crate::domain::cases::exit::VehicleExit;
 use crate::domain::cases::{Case, DocumentKind, Event, State, state_chart};
 use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
+use crate::domain::licences::{Batch, MAX_VEHICLES};
 use crate::error::Error;
-use crate::licences::domain::{Batch, MAX_VEHICLES};
 use crate::licences::service::requests::{LicenceInput, NewBatch, RecordLicenceRequest};
 
 /// How long a certificate stays reserved if a report is interrupted before the certificate is used.

@@ -21,7 +21,7 @@ use crate::cases::store::list::{ALL_REAL_TENANTS, IS_AGENT_OR_EXPORTER};
 use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 use crate::cases::store::sales::HAS_SUCCESSOR;
 use crate::domain::cases::State;
-use crate::licences::domain::{Batch, BatchState};
+use crate::domain::licences::{Batch, BatchState};
 use crate::trade::domain::Stage;
 
 /// The condition that the case `c` is open, or that its exporter has no later case for its car or its sale.

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::TradeStore;
 use crate::domain::cases::text::normalise_text;
-use crate::licences::domain::Batch;
+use crate::domain::licences::Batch;
 use crate::trade::domain::Price;
 
 /// The length of the serial at the end of a licence number. A shorter word finds no licence.

@@ -13,7 +13,7 @@ use crate::certificates::wire::encode_without_envelope;
 use crate::certificates::wire::warnings::encode_caveats;
 use crate::domain::cases::evidence::VehicleEvidence;
 use crate::domain::cases::{DocumentKind, State};
-use crate::licences::domain::{Batch, OfficialNumbers};
+use crate::domain::licences::{Batch, OfficialNumbers};
 use crate::licences::wire::{encode_batch, encode_number_warnings};
 use crate::trade::domain::Stage;
 use crate::trade::domain::tasks::{self, MissingItem, Task, TaskAction};

@@ -14,7 +14,7 @@ use crate::cases::wire::requests::{decode_trip, is_commodity_code};
 use crate::domain::cases::document::{MAX_FILE_NAME_CHARS, ServiceOutlet};
 use crate::domain::cases::exit::VehicleExit;
 use crate::domain::cases::{DocumentContent, DocumentKind, State};
-use crate::licences::domain::BatchState;
+use crate::domain::licences::BatchState;
 use crate::licences::service::requests::LicenceInput;
 use crate::licences::wire::decode_state_of_batch;
 use crate::trade::domain::scan::Scan;

@@ -15,8 +15,8 @@ use crate::certificates::service::standing::CertifiedCar;
 use crate::certificates::store::IssuedCertificate;
 use crate::certificates::store::moves::take_last_certificate;
 use crate::domain::cases::Case;
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 /// A licence, with its cars as they stand.
 pub(super) struct JudgedLicence {

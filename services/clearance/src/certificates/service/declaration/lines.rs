@@ -18,8 +18,8 @@ use crate::certificates::service::standing::CertifiedCar;
 use crate::certificates::service::{Certificates, compare_with_car};
 use crate::domain::certificates::car::Witness;
 use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 /// A declared car, after its QR text was verified.
 #[derive(Default)]

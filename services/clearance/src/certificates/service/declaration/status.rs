@@ -11,8 +11,8 @@ use super::DeclarationRequest;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::evidence::CarFinding;
 use crate::domain::certificates::caveats::Caveats;
+use crate::domain::licences::Batch;
 use crate::error::Error;
-use crate::licences::domain::Batch;
 
 pub(crate) struct DeclarationStatus {
     pub(crate) step: Step,

@@ -11,8 +11,8 @@ use crate::cases::store::{AuditEvent, CaseStore};
 use crate::certificates::store::{CertificateStore, IssuedCertificate, insert_certificates};
 use crate::domain::cases::{Case, Event, State};
 use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::licences::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
 use crate::licences::store::LicenceStore;
 
 on_every_database! { crate::migrations();
@@ -27,7 +27,7 @@ const WRONG: &str = "D-l";
 /// A licence with two cars.
 fn licensed_batch() -> Batch {
     let line = |number: u32| LicenceScheduleLine {
-        shipment: crate::licences::domain::Shipment::default(),
+        shipment: crate::domain::licences::Shipment::default(),
         case: Uuid::from_u128(number.into()),
         vin: VINS[number as usize].parse().unwrap(),
         brand: String::new(),

@@ -5,9 +5,9 @@ use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::{Batch, RecordedLicence};
-use crate::domain::cases::case::Licence;
-use crate::domain::cases::state_chart::IllegalTransition;
-use crate::domain::cases::{Case, Event, checks};
+use crate::cases::case::Licence;
+use crate::cases::state_chart::IllegalTransition;
+use crate::cases::{Case, Event, checks};
 
 impl RecordedLicence {
     /// Makes a READY case LICENSED. `office` is the authority that records this, if it is another tenant.

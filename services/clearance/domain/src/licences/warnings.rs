@@ -13,8 +13,8 @@ use tongguan_vocabulary::{
 };
 
 use super::{Batch, BatchState};
-use crate::domain::cases::case::Case;
-use crate::domain::cases::document::DocumentKind;
+use crate::cases::case::Case;
+use crate::cases::document::DocumentKind;
 
 /// What a case stated about its shipment when it joined a batch. An empty text is unknown, and agrees with everything.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

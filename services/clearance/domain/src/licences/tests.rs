@@ -5,8 +5,8 @@ use std::slice::from_ref;
 use time::macros::date;
 
 use super::*;
-use crate::domain::cases::case::{Trip, VehicleSummary};
-use crate::domain::cases::document::{Document, DocumentContent};
+use crate::cases::case::{Trip, VehicleSummary};
+use crate::cases::document::{Document, DocumentContent};
 use crate::samples::{sample_case, test_document};
 
 const VINS: [&str; 2] = ["LSVWY4180KN246094", "LBEHDAEB58Y038860"];

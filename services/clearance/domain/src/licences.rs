@@ -12,10 +12,10 @@ use tongguan_vocabulary::{Country, FieldFault, Vin, latest_licence_end_date};
 use uuid::Uuid;
 
 pub use self::warnings::{BatchWarning, OfficialNumbers, Shipment};
-use crate::domain::cases::after_sales_letter;
-use crate::domain::cases::case::Case;
-use crate::domain::cases::document::DocumentKind;
-use crate::domain::cases::state_chart::State;
+use crate::cases::after_sales_letter;
+use crate::cases::case::Case;
+use crate::cases::document::DocumentKind;
+use crate::cases::state_chart::State;
 use crate::named_enum::named_enum;
 
 /// Maximum number of vehicles on one licence.
@@ -506,7 +506,7 @@ fn needs_after_sales_letter(case: &Case) -> bool {
 
 /// The line of a case in the licence schedule; `None` if the vehicle or the exact day of its first registration or transfer is
 /// unknown.
-pub(crate) fn build_schedule_line(case: &Case) -> Option<LicenceScheduleLine> {
+fn build_schedule_line(case: &Case) -> Option<LicenceScheduleLine> {
     let vehicle = case.vehicle.as_ref()?;
     let letter = case
         .latest_document(DocumentKind::AfterSalesConfirmation)
