@@ -14,7 +14,6 @@ mod licences;
 mod lost_keys;
 mod manufacturers;
 mod metrics;
-mod named_enum;
 pub mod papers;
 mod peers;
 pub mod restored;
@@ -25,7 +24,7 @@ mod samples;
 mod services;
 mod startup;
 pub mod supervision;
-pub mod trade;
+mod trade;
 mod wire;
 mod worker;
 

@@ -9,3 +9,4 @@ pub mod licences;
 mod named_enum;
 #[cfg(test)]
 mod samples;
+pub mod trade;

@@ -26,12 +26,12 @@ use crate::domain::cases::Case;
 use crate::domain::cases::evidence::GatheredEvidence;
 use crate::domain::cases::sale::SoldCars;
 use crate::domain::certificates::caveats::Caveats;
+use crate::domain::trade::Stage;
+use crate::domain::trade::buyer::BuyerId;
 use crate::error::Error;
 use crate::papers::service::Papers;
 use crate::papers::service::for_buyers::CarDescription;
 use crate::peers::{ChargeEstimate, PeerClients, default_on_outage};
-use crate::trade::domain::Stage;
-use crate::trade::domain::buyer::BuyerId;
 use crate::trade::service::{Car, Trade};
 use crate::trade::store::lists::CarFilter;
 

@@ -7,8 +7,8 @@ use uuid::Uuid;
 
 use super::domain::Downloads;
 use crate::cases::store::CaseStore;
-use crate::trade::domain::buyer::BuyerId;
-use crate::trade::domain::kept_terms::SaleTerms;
+use crate::domain::trade::buyer::BuyerId;
+use crate::domain::trade::kept_terms::SaleTerms;
 
 /// A stored link, without its secret.
 #[derive(Debug, Clone, sqlx::FromRow)]

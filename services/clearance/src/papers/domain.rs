@@ -24,10 +24,10 @@ use crate::domain::cases::case::Case;
 use crate::domain::cases::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
 };
-use crate::trade::domain::buyer::BuyerId;
-use crate::trade::domain::entered::is_about_buyer;
-use crate::trade::domain::kept_terms::BUYER_NAME;
-use crate::trade::domain::scan::{PRINTED_CONTRACT_LANGUAGE, ScannedFile};
+use crate::domain::trade::buyer::BuyerId;
+use crate::domain::trade::entered::is_about_buyer;
+use crate::domain::trade::kept_terms::BUYER_NAME;
+use crate::domain::trade::scan::{PRINTED_CONTRACT_LANGUAGE, ScannedFile};
 
 const PRINT_NUMBER_DIGITS: usize = 12;
 

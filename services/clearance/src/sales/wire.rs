@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::service::CarMove;
 use super::service::amendment::{AmendedCar, LicenceAmendment};
 use crate::domain::licences::MAX_VEHICLES;
-use crate::trade::domain::buyer::BuyerId;
+use crate::domain::trade::buyer::BuyerId;
 use crate::trade::service::MAX_CARS;
 use crate::trade::wire::requests::{check_count, decode_case_id_list};
 use crate::wire::decode_uuid;

@@ -23,7 +23,6 @@ use tongguan_rpc::PageToken;
 use tongguan_vocabulary::{Clock, Ids, Tenant, Vin};
 use uuid::Uuid;
 
-use super::domain::warning::SaleWarning;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
@@ -35,11 +34,12 @@ use crate::cases::store::document_files::DocumentFileStore;
 use crate::certificates::service::Certificates;
 use crate::certificates::store::CertificateStore;
 use crate::domain::cases::State;
+pub(crate) use crate::domain::trade::Car;
+use crate::domain::trade::TradeData;
+use crate::domain::trade::warning::SaleWarning;
 use crate::error::Error;
 use crate::licences::service::Licences;
 use crate::peers::PeerClients;
-pub(crate) use crate::trade::domain::Car;
-use crate::trade::domain::TradeData;
 use crate::trade::store::TradeStore;
 
 /// Most cars in one request, and most items on one page.

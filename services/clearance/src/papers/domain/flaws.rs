@@ -6,7 +6,7 @@ use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
 use crate::domain::cases::Case;
-use crate::trade::domain::warning::SaleWarning;
+use crate::domain::trade::warning::SaleWarning;
 
 /// Why a signed paper does not show today's sale.
 #[derive(Debug, Clone, PartialEq, Eq)]

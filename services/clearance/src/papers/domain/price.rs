@@ -7,9 +7,9 @@ use tongguan_facts::Fact;
 use tongguan_papers::{Conflict, Values};
 
 use crate::domain::cases::case::Case;
-use crate::trade::domain::Price;
-use crate::trade::domain::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
-use crate::trade::domain::kept_terms::SaleTerms;
+use crate::domain::trade::Price;
+use crate::domain::trade::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
+use crate::domain::trade::kept_terms::SaleTerms;
 
 /// The currency of a declared price that names none.
 const DEFAULT_CURRENCY: &str = "CNY";

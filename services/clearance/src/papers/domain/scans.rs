@@ -10,7 +10,7 @@ use crate::domain::cases::Case;
 use crate::domain::cases::document::{Document, DocumentKind};
 use crate::domain::cases::own_records::ObsoleteScan;
 use crate::domain::cases::sale::SoldCars;
-use crate::trade::domain::scan::PRINTED_CONTRACT_LANGUAGE;
+use crate::domain::trade::scan::PRINTED_CONTRACT_LANGUAGE;
 
 /// The papers that can be voided and revised, and whose scans become documents.
 pub const REVISABLE_KINDS: [Kind; 3] = [Kind::SalesContract, Kind::Invoice, Kind::PackingList];

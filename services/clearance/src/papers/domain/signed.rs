@@ -12,7 +12,7 @@ use super::scans::{
     AttachedPrints, PrintState, SIGNED_KINDS, SignedPrint, find_document_for_paper,
 };
 use crate::domain::cases::Case;
-use crate::trade::domain::Contract;
+use crate::domain::trade::Contract;
 
 /// A signed print on which a car rests.
 #[derive(Debug, Clone, Copy)]

@@ -9,10 +9,10 @@ use crate::domain::cases::case::Case;
 use crate::domain::cases::document::DocumentKind;
 use crate::domain::cases::evidence::{GatheredEvidence, VehicleEvidence};
 use crate::domain::cases::{State, after_sales_letter};
-use crate::trade::domain::clauses::Clauses;
-use crate::trade::domain::entered::{EnteredValues, PRICE, is_same_value};
-use crate::trade::domain::kept_terms::SaleTerms;
-use crate::trade::domain::{Company, Contract, TradeData};
+use crate::domain::trade::clauses::Clauses;
+use crate::domain::trade::entered::{EnteredValues, PRICE, is_same_value};
+use crate::domain::trade::kept_terms::SaleTerms;
+use crate::domain::trade::{Company, Contract, TradeData};
 
 /// The name under which a sales contract prints its after-sales clauses.
 pub const AFTER_SALES: &str = "contract.after_sales";

@@ -8,8 +8,8 @@ use tracing::instrument;
 
 use super::Papers;
 use crate::domain::cases::evidence::VehicleEvidence;
+use crate::domain::trade::doubts::to_tariff_vehicle;
 use crate::error::Error;
-use crate::trade::domain::doubts::to_tariff_vehicle;
 
 pub(crate) struct CommodityCodeQuery {
     pub(crate) vin: Vin,

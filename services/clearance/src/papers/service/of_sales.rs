@@ -12,12 +12,12 @@ use super::drafts::DraftCache;
 use super::list::IssuedView;
 use crate::cases::service::rights::needs_mandate;
 use crate::domain::cases::Case;
+use crate::domain::trade::buyer::BuyerId;
+use crate::domain::trade::tasks::Task;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssuedPaper;
 use crate::peers::default_on_outage;
-use crate::trade::domain::buyer::BuyerId;
-use crate::trade::domain::tasks::Task;
 use crate::trade::service::views::CarView;
 
 /// The papers that lose a car by themselves. An invoice comes before its packing lists, which take

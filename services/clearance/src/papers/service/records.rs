@@ -9,12 +9,12 @@ use uuid::Uuid;
 
 use super::{Papers, SelectedCases};
 use crate::domain::cases::Case;
+use crate::domain::trade::buyer::is_same_spelling;
+use crate::domain::trade::kept_terms::BUYER_NAME;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;
 use crate::papers::store::NewPrint;
-use crate::trade::domain::buyer::is_same_spelling;
-use crate::trade::domain::kept_terms::BUYER_NAME;
 
 impl Papers {
     pub(super) fn build_print(&self, chosen: &SelectedCases, draft: &Draft) -> PrintedPaper {

@@ -9,11 +9,11 @@ use super::{
     check_contract_fits_kind, decode_language, decode_print_number, decode_selection,
     decode_selection_or_contract, encode_change, encode_ids, find_format,
 };
+use crate::domain::trade::kept_terms::BUYER_NAME;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssuedPaper;
 use crate::papers::service::issued::{DownloadRequest, IssueRequest};
 use crate::papers::service::list::IssuedView;
-use crate::trade::domain::kept_terms::BUYER_NAME;
 use crate::wire::{encode_day, text_or_empty};
 
 pub(crate) fn decode_issue_request(

@@ -10,11 +10,11 @@ use uuid::Uuid;
 use super::Sales;
 use crate::domain::cases::Case;
 use crate::domain::licences::{Batch, BatchState};
+use crate::domain::trade::Price;
+use crate::domain::trade::buyer::is_same_spelling;
 use crate::error::Error;
 use crate::licences::store::ensure_state;
 use crate::sales::store::amendment::{AmendedEntry, AmendmentWrite, CorrectedVin};
-use crate::trade::domain::Price;
-use crate::trade::domain::buyer::is_same_spelling;
 use crate::trade::service::Car;
 
 /// An amended licence, as its recorder enters it.

@@ -6,10 +6,10 @@ use uuid::Uuid;
 
 use super::Sales;
 use crate::domain::cases::State;
+use crate::domain::trade::Company;
+use crate::domain::trade::replacement::Replacement;
 use crate::error::Error;
 use crate::sales::store::SaleChange;
-use crate::trade::domain::Company;
-use crate::trade::domain::replacement::Replacement;
 use crate::trade::service::MAX_CARS;
 use crate::trade::store::follow_ups::FollowUpKind;
 use crate::trade::store::lists::{CarFilter, ListScope};

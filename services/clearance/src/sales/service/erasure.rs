@@ -8,9 +8,9 @@ use tongguan_language::text;
 use uuid::Uuid;
 
 use super::Sales;
+use crate::domain::trade::buyer::BuyerId;
+use crate::domain::trade::warning::SaleWarning;
 use crate::error::Error;
-use crate::trade::domain::buyer::BuyerId;
-use crate::trade::domain::warning::SaleWarning;
 use crate::trade::service::CarResult;
 
 impl Sales {

@@ -9,10 +9,10 @@ use crate::cases::store::ChangeContext;
 use crate::cases::store::case::lock_case;
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::write::write_cases;
+use crate::domain::trade::Car;
+use crate::domain::trade::buyer::BuyerId;
+use crate::domain::trade::kept_terms::BUYER_NAME;
 use crate::error::Error;
-use crate::trade::domain::Car;
-use crate::trade::domain::buyer::BuyerId;
-use crate::trade::domain::kept_terms::BUYER_NAME;
 use crate::trade::store::entered::save_entered_values;
 use crate::trade::store::kept_terms::{read_kept_terms, write_kept_terms};
 

@@ -13,10 +13,10 @@ use crate::domain::cases::car_history::timeline::{HistoryEntry, Observation, RET
 use crate::domain::cases::evidence::GatheredEvidence;
 use crate::domain::cases::{Case, DecisionOutcome};
 use crate::domain::licences::Batch;
+use crate::domain::trade::TradeData;
+use crate::domain::trade::warning::SaleWarning;
 use crate::error::Error;
 use crate::peers::default_on_outage;
-use crate::trade::domain::TradeData;
-use crate::trade::domain::warning::SaleWarning;
 
 pub(crate) struct Application {
     pub(crate) batch: Batch,

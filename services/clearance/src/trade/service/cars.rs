@@ -15,12 +15,12 @@ use crate::domain::cases::case::has_room_for_facts;
 use crate::domain::cases::evidence::VehicleEvidence;
 use crate::domain::cases::ground::Ground;
 use crate::domain::cases::{Case, DeclaredFacts, Event, State, Trip, state_chart};
-use crate::error::Error;
-use crate::trade::domain::unreadable_facts::warn_of_unreadable_facts;
-use crate::trade::domain::warning::SaleWarning;
-use crate::trade::domain::{
+use crate::domain::trade::unreadable_facts::warn_of_unreadable_facts;
+use crate::domain::trade::warning::SaleWarning;
+use crate::domain::trade::{
     CarTerms, Company, Contract, InspectionRequest, ListedPrice, Price, TradeData, search_text_of,
 };
+use crate::error::Error;
 use crate::trade::store::cars::{NewCarRows, OpenCarOutcome};
 
 /// A car to be taken on.

@@ -8,10 +8,10 @@ use uuid::Uuid;
 
 use super::{Car, Trade};
 use crate::domain::cases::{Case, State};
+use crate::domain::trade::kept_terms::KeptTerms;
+use crate::domain::trade::scan::add_after_sales_terms;
+use crate::domain::trade::{Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::error::Error;
-use crate::trade::domain::kept_terms::KeptTerms;
-use crate::trade::domain::scan::add_after_sales_terms;
-use crate::trade::domain::{Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::follow_ups::{FollowUp, FollowUpKind};
 use crate::trade::store::term_changes::TermsEdit;
 

@@ -12,8 +12,8 @@ use crate::cases::service::Page;
 use crate::domain::cases::Exporter;
 use crate::domain::cases::evidence::VehicleEvidence;
 use crate::domain::cases::peer_events::AffectedCases;
+use crate::domain::trade::{CarTerms, InspectionRequest};
 use crate::error::Error;
-use crate::trade::domain::{CarTerms, InspectionRequest};
 use crate::trade::store::lists::OrderReader;
 
 /// The exporter's request that a body inspect several cars.

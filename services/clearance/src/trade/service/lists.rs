@@ -14,8 +14,8 @@ use super::{PageRequest, Trade};
 use crate::cases::service::Page;
 use crate::cases::service::rights::{agent_credit_code, visible_exporter};
 use crate::domain::licences::{Batch, BatchState};
+use crate::domain::trade::{DEREGISTRATION_NOTICE_DAYS, Stage};
 use crate::error::Error;
-use crate::trade::domain::{DEREGISTRATION_NOTICE_DAYS, Stage};
 use crate::trade::store::lists::{CarFilter, CaseWithStage, ListScope};
 
 /// A request for a list of cars.

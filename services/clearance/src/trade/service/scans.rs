@@ -14,8 +14,8 @@ use crate::cases::store::document_files::DocumentFile;
 use crate::domain::cases::evidence::InspectionEvidence;
 use crate::domain::cases::ground::Ground;
 use crate::domain::cases::{Case, Document, DocumentKind, Event, State, state_chart};
+use crate::domain::trade::scan::{Scan, ScanContext, ScannedFile, is_same_document};
 use crate::error::Error;
-use crate::trade::domain::scan::{Scan, ScanContext, ScannedFile, is_same_document};
 use crate::trade::store::lists::{CarFilter, ListScope};
 
 /// Most documents that one request attaches.

@@ -6,8 +6,8 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::{MAX_CARS, Trade};
+use crate::domain::trade::{Price, Stage};
 use crate::error::Error;
-use crate::trade::domain::{Price, Stage};
 use crate::trade::store::lists::{CarFilter, ListScope};
 
 /// The sums of a contract's cars that are not closed.

@@ -27,13 +27,13 @@ use crate::domain::cases::reconcile::reconcile_sources;
 use crate::domain::cases::{Case, Decision, Document, State, checks, facts};
 use crate::domain::certificates::caveats::Caveats;
 use crate::domain::certificates::standing::Standing;
+use crate::domain::trade::doubts::{warn_of_hard_document, warn_of_misfit_code};
+use crate::domain::trade::entered::PRICE;
+use crate::domain::trade::tasks::{self, Assessment, Task, TaskListInput};
+use crate::domain::trade::warning::SaleWarning;
+use crate::domain::trade::{Stage, TradeData};
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
-use crate::trade::domain::doubts::{warn_of_hard_document, warn_of_misfit_code};
-use crate::trade::domain::entered::PRICE;
-use crate::trade::domain::tasks::{self, Assessment, Task, TaskListInput};
-use crate::trade::domain::warning::SaleWarning;
-use crate::trade::domain::{Stage, TradeData};
 use crate::trade::store::lists::CaseWithStage;
 use crate::trade::store::term_changes::TermChange;
 

@@ -22,11 +22,11 @@ use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::domain::cases::peer_events::AffectedCases;
 use crate::domain::cases::sale::CaseOutline;
 use crate::domain::cases::{Case, State};
+use crate::domain::trade::entered::{EnteredValues, PRICE};
+use crate::domain::trade::kept_terms::KeptTerms;
+use crate::domain::trade::warning::ChangedTerm;
+use crate::domain::trade::{CarTerms, STATES_THAT_FOLLOW_TERMS, TermsUpdate};
 use crate::error::Error;
-use crate::trade::domain::entered::{EnteredValues, PRICE};
-use crate::trade::domain::kept_terms::KeptTerms;
-use crate::trade::domain::warning::ChangedTerm;
-use crate::trade::domain::{CarTerms, STATES_THAT_FOLLOW_TERMS, TermsUpdate};
 
 /// A draft case with the terms of its car.
 pub(crate) struct NewCarRows {

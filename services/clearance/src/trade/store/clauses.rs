@@ -6,7 +6,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::TradeStore;
-use crate::trade::domain::clauses::Clauses;
+use crate::domain::trade::clauses::Clauses;
 
 const READ: &str = "select body from contract_clauses where tenant_id = $1 and owner = $2";
 

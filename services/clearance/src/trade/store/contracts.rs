@@ -17,11 +17,11 @@ use super::number_series::move_series;
 use super::term_changes::TermsEdit;
 use crate::cases::store::follow;
 use crate::domain::cases::peer_events::AffectedCases;
+use crate::domain::trade::clauses::Clauses;
+use crate::domain::trade::kept_terms::KeptTerms;
+use crate::domain::trade::warning::ChangedTerm;
+use crate::domain::trade::{Company, Contract};
 use crate::error::Error;
-use crate::trade::domain::clauses::Clauses;
-use crate::trade::domain::kept_terms::KeptTerms;
-use crate::trade::domain::warning::ChangedTerm;
-use crate::trade::domain::{Company, Contract};
 
 /// The rows to write for a contract's cars with its next version.
 #[derive(Default)]

@@ -7,7 +7,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::TradeStore;
-use crate::trade::domain::entered::EnteredValues;
+use crate::domain::trade::entered::EnteredValues;
 
 #[derive(sqlx::FromRow)]
 struct ValueRow {

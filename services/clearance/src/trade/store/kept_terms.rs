@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use super::TradeStore;
 use crate::domain::cases::text::normalise_text;
-use crate::trade::domain::kept_terms::KeptTerms;
+use crate::domain::trade::kept_terms::KeptTerms;
 
 impl TradeStore {
     pub(crate) async fn save_kept_terms(

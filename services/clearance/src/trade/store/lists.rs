@@ -22,7 +22,7 @@ use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 use crate::cases::store::sales::HAS_SUCCESSOR;
 use crate::domain::cases::State;
 use crate::domain::licences::{Batch, BatchState};
-use crate::trade::domain::Stage;
+use crate::domain::trade::Stage;
 
 /// The condition that the case `c` is open, or that its exporter has no later case for its car or its sale.
 const IS_OPEN_OR_LATEST: &str = "

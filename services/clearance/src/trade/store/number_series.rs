@@ -3,7 +3,7 @@
 use tongguan_storage::{Result, Tx, execute, on};
 use tongguan_vocabulary::Tenant;
 
-use crate::trade::domain::number_series::{NumberSeries, SeriesPosition};
+use crate::domain::trade::number_series::{NumberSeries, SeriesPosition};
 
 /// A series that is locked until its transaction ends, so that one paper after the other is numbered.
 pub(crate) struct LockedSeries<'a> {

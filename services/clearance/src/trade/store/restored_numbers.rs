@@ -9,8 +9,8 @@ use tongguan_vocabulary::{Tenant, day_in_china};
 use super::TradeStore;
 use crate::cases::store::ISSUER;
 use crate::cases::store::restored_copy::{READ_COUNTER, clear_counter, read_counter, set_counter};
-use crate::trade::domain::Company;
-use crate::trade::domain::number_series::{NumberSeries, SeriesPosition};
+use crate::domain::trade::Company;
+use crate::domain::trade::number_series::{NumberSeries, SeriesPosition};
 
 /// The counter with the time of the last restore.
 const RESTORED_AT: &str = "restored_at";

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::TradeStore;
 use crate::domain::cases::text::normalise_text;
 use crate::domain::licences::Batch;
-use crate::trade::domain::Price;
+use crate::domain::trade::Price;
 
 /// The length of the serial at the end of a licence number. A shorter word finds no licence.
 const LICENCE_SERIAL_LENGTH: usize = 6;

@@ -7,8 +7,8 @@ use uuid::Uuid;
 
 use super::TradeStore;
 use super::follow_ups::FollowUp;
-use crate::trade::domain::entered::is_about_buyer;
-use crate::trade::domain::warning::ChangedTerm;
+use crate::domain::trade::entered::is_about_buyer;
+use crate::domain::trade::warning::ChangedTerm;
 
 /// One edit of a contract or a price.
 pub(crate) struct TermsEdit {

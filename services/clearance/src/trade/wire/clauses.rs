@@ -4,7 +4,7 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::Violations;
 use tongguan_vocabulary::FieldFault;
 
-use crate::trade::domain::clauses::{ClauseText, Clauses};
+use crate::domain::trade::clauses::{ClauseText, Clauses};
 
 const MAX_TEXT_CHARACTERS: usize = 20_000;
 const MAX_PARAGRAPH_CHARACTERS: usize = 2_000;

@@ -13,11 +13,11 @@ use crate::cases::service::Page;
 use crate::cases::wire::compliance::{CREDIT_STATE_PREFIX, MAX_APPRAISERS};
 use crate::cases::wire::enums::{decode_exporter_kind, encode_exporter_kind};
 use crate::domain::cases::{ExporterKind, Trip, checks};
-use crate::trade::domain::buyer::is_same_spelling;
-use crate::trade::domain::clauses::Clauses;
-use crate::trade::domain::number_series::NumberSeries;
-use crate::trade::domain::{Buyer, Company, Contract};
-use crate::trade::domain::{Price, Stage};
+use crate::domain::trade::buyer::is_same_spelling;
+use crate::domain::trade::clauses::Clauses;
+use crate::domain::trade::number_series::NumberSeries;
+use crate::domain::trade::{Buyer, Company, Contract};
+use crate::domain::trade::{Price, Stage};
 use crate::trade::service::contracts::{
     CompanyUpdate, CompanyView, ContractUpdate, ContractView, NewContract,
 };

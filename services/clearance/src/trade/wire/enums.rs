@@ -2,8 +2,8 @@
 
 use tongguan_api::clearance::v1 as pb;
 
-use crate::trade::domain::Stage;
-use crate::trade::domain::tasks::{TaskAction, TaskKind, TaskParty, TaskState};
+use crate::domain::trade::Stage;
+use crate::domain::trade::tasks::{TaskAction, TaskKind, TaskParty, TaskState};
 
 pub(crate) fn encode_stage(stage: Stage) -> pb::Stage {
     match stage {

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) const PRICE: &str = "car.price";
-pub(crate) const CURRENCY: &str = "contract.currency";
+/// The name under which the price of a car is entered.
+pub const PRICE: &str = "car.price";
+/// The name under which the currency of a contract is entered.
+pub const CURRENCY: &str = "contract.currency";
 /// The currency in which [`PRICE`] was entered. It is stored beside the price, and cannot be entered itself.
 const PRICE_CURRENCY: &str = "car.price_currency";
 
@@ -62,7 +64,7 @@ impl EnteredValues {
     }
 
     /// The currency of the entered price; `None` if there is no such price, or nobody has named a currency.
-    pub(crate) fn price_currency(&self) -> Option<&str> {
+    pub fn price_currency(&self) -> Option<&str> {
         self.get(PRICE)?;
         self.get(PRICE_CURRENCY).or_else(|| self.get(CURRENCY))
     }
@@ -91,7 +93,7 @@ impl EnteredValues {
 }
 
 /// True for equal texts, and for equal numbers such as 9400.5 and 9400.50.
-pub(crate) fn is_same_value(first: &str, second: &str) -> bool {
+pub fn is_same_value(first: &str, second: &str) -> bool {
     let without_zeros = |text| match str::split_once(text, '.') {
         Some((whole, decimals)) => (whole, decimals.trim_end_matches('0')),
         None => (text, ""),

@@ -9,15 +9,15 @@ use super::{
     Assessment, MissingItem, Task, TaskAction, TaskKind, TaskListInput, TaskParty, TaskState,
     application_period,
 };
-use crate::domain::cases::checks;
-use crate::domain::cases::decision::{DecisionOutcome, Reason, ReasonSeverity, RequestedDocument};
-use crate::domain::cases::document::DocumentKind;
-use crate::domain::cases::evidence::{InspectionEvidence, MissingFact, VehicleEvidence};
-use crate::domain::cases::reconcile::Severity;
-use crate::domain::cases::state_chart::State;
-use crate::domain::cases::text::is_foreign_language;
-use crate::domain::cases::verdict::{RuleEffect, RuleVerdict};
-use crate::trade::domain::scan::PRINTED_CONTRACT_LANGUAGE;
+use crate::cases::checks;
+use crate::cases::decision::{DecisionOutcome, Reason, ReasonSeverity, RequestedDocument};
+use crate::cases::document::DocumentKind;
+use crate::cases::evidence::{InspectionEvidence, MissingFact, VehicleEvidence};
+use crate::cases::reconcile::Severity;
+use crate::cases::state_chart::State;
+use crate::cases::text::is_foreign_language;
+use crate::cases::verdict::{RuleEffect, RuleVerdict};
+use crate::trade::scan::PRINTED_CONTRACT_LANGUAGE;
 
 /// The reason that warns of a blank file. It blocks nothing, so no missing document shows it.
 const BLANK_FILE_RULE: &str = "DOC-BLANK-FILE";

@@ -7,7 +7,7 @@ use tongguan_vocabulary::FieldFault;
 
 use super::precedence::{name_fact, to_text};
 use super::warning::SaleWarning;
-use crate::domain::cases::DeclaredFacts;
+use crate::cases::DeclaredFacts;
 
 /// Returns one warning for each fact with an unknown name, or with a value that it cannot have.
 pub fn warn_of_unreadable_facts(entered: &DeclaredFacts) -> Vec<SaleWarning> {

@@ -7,10 +7,10 @@ use tongguan_language::text;
 use tongguan_papers::{TemplateLibrary, Vehicle};
 
 use super::warning::SaleWarning;
-use crate::domain::cases::Case;
-use crate::domain::cases::decision::RequestedDocument;
-use crate::domain::cases::evidence::{RuleReason, VehicleEvidence};
-use crate::domain::cases::verdict::RuleVerdict;
+use crate::cases::Case;
+use crate::cases::decision::RequestedDocument;
+use crate::cases::evidence::{RuleReason, VehicleEvidence};
+use crate::cases::verdict::RuleVerdict;
 
 /// The facts of a vehicle that decide its commodity code.
 pub fn to_tariff_vehicle(vehicle: &VehicleEvidence, has_four_wheel_drive: Option<bool>) -> Vehicle {

@@ -7,7 +7,7 @@ use tongguan_certificate::Digest;
 use tongguan_vocabulary::Country;
 use uuid::Uuid;
 
-use crate::domain::cases::text::normalise_text;
+use crate::cases::text::normalise_text;
 
 /// The identity of a buyer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -10,19 +10,19 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::{ApplicationPeriod, ExportLimits, PartialDate};
 
 use super::TradeData;
-use crate::domain::cases::Document;
-use crate::domain::cases::after_sales_letter;
-use crate::domain::cases::case::Case;
-use crate::domain::cases::checks;
-use crate::domain::cases::current_judgement::CurrentJudgement;
-use crate::domain::cases::decision::{Decision, DecisionResult, Reason};
-use crate::domain::cases::document::DocumentKind;
-use crate::domain::cases::evidence::{GatheredEvidence, InspectionEvidence};
-use crate::domain::cases::reconcile::Reconciliation;
-use crate::domain::cases::state_chart::State;
-use crate::domain::certificates::caveats::Caveats;
-use crate::domain::certificates::certificate::CertificateState;
-use crate::domain::certificates::standing::Standing;
+use crate::cases::Document;
+use crate::cases::after_sales_letter;
+use crate::cases::case::Case;
+use crate::cases::checks;
+use crate::cases::current_judgement::CurrentJudgement;
+use crate::cases::decision::{Decision, DecisionResult, Reason};
+use crate::cases::document::DocumentKind;
+use crate::cases::evidence::{GatheredEvidence, InspectionEvidence};
+use crate::cases::reconcile::Reconciliation;
+use crate::cases::state_chart::State;
+use crate::certificates::caveats::Caveats;
+use crate::certificates::certificate::CertificateState;
+use crate::certificates::standing::Standing;
 
 /// Subject of a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

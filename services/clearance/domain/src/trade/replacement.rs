@@ -6,8 +6,8 @@ use uuid::Uuid;
 
 use super::document_subject::DocumentSubject;
 use super::{Company, Contract, ListedPrice, Price, TradeData};
-use crate::domain::cases::case::is_about_sale;
-use crate::domain::cases::{Case, Document, DocumentKind, State};
+use crate::cases::case::is_about_sale;
+use crate::cases::{Case, Document, DocumentKind, State};
 
 /// The reason for which a car gets a new case.
 #[derive(Debug, Clone, Copy)]

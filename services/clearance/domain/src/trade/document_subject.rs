@@ -1,7 +1,7 @@
 //! The subject of a document decides whether it follows its car to another buyer.
 
-use crate::domain::cases::checks::{EMISSION_CERTIFICATE, FILING_APPROVAL};
-use crate::domain::cases::document::MAINTENANCE_PRINTOUT;
+use crate::cases::checks::{EMISSION_CERTIFICATE, FILING_APPROVAL};
+use crate::cases::document::MAINTENANCE_PRINTOUT;
 
 const ABOUT_CAR: [&str; 20] = [
     EMISSION_CERTIFICATE,

@@ -6,13 +6,13 @@ use super::{
     Task, TaskAction, TaskKind, TaskListInput, TaskParty, application_period, export_limits,
     last_day_to_ship,
 };
-use crate::domain::cases::case::Case;
-use crate::domain::cases::checks::find_age_limit_of_report;
-use crate::domain::cases::decision::{Reason, ReasonSeverity};
-use crate::domain::cases::reason::BilingualSentence;
-use crate::domain::cases::state_chart::State;
-use crate::domain::certificates::certificate::CertificateState;
-use crate::domain::certificates::standing::Standing;
+use crate::cases::case::Case;
+use crate::cases::checks::find_age_limit_of_report;
+use crate::cases::decision::{Reason, ReasonSeverity};
+use crate::cases::reason::BilingualSentence;
+use crate::cases::state_chart::State;
+use crate::certificates::certificate::CertificateState;
+use crate::certificates::standing::Standing;
 
 pub(super) fn list_tasks_after_decision(situation: TaskListInput<'_>) -> [Task; 3] {
     [
@@ -314,10 +314,10 @@ mod tests {
     use time::macros::date;
 
     use super::*;
-    use crate::domain::certificates::caveats::Caveats;
+    use crate::certificates::caveats::Caveats;
     use crate::samples::sample_case;
-    use crate::trade::domain::TradeData;
-    use crate::trade::domain::tasks::TaskState;
+    use crate::trade::TradeData;
+    use crate::trade::tasks::TaskState;
 
     fn licence_task_in_december(departure: Date) -> Task {
         let mut case = sample_case();

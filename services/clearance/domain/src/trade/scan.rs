@@ -8,10 +8,10 @@ use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
 use super::Contract;
-use crate::domain::cases::State;
-use crate::domain::cases::case::Case;
-use crate::domain::cases::document::{Document, DocumentContent, DocumentKind, IssuerKind};
-use crate::domain::cases::evidence::InspectionEvidence;
+use crate::cases::State;
+use crate::cases::case::Case;
+use crate::cases::document::{Document, DocumentContent, DocumentKind, IssuerKind};
+use crate::cases::evidence::InspectionEvidence;
 
 /// The language of a sales contract that we printed, whatever `Contract::language` says of the
 /// company's own.

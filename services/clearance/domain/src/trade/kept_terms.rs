@@ -10,8 +10,8 @@ use super::buyer::{BuyerId, is_same_spelling};
 use super::entered::{EnteredValues, PRICE, is_about_buyer, is_same_value};
 use super::warning::{ChangedTerm, SaleWarning};
 use super::{Buyer, Contract, Price, TradeData};
-use crate::domain::cases::sources::ExportStep;
-use crate::domain::cases::{Case, State};
+use crate::cases::sources::ExportStep;
+use crate::cases::{Case, State};
 
 /// The name under which papers print the buyer.
 pub const BUYER_NAME: &str = "buyer.name";

@@ -29,13 +29,11 @@ use self::entered::EnteredValues;
 use self::kept_terms::KeptTerms;
 use self::number_series::NumberSeries;
 pub use self::price::{Price, PriceError};
-use crate::domain::cases::case::{
-    Case, DeclaredFacts, Exporter, ExporterKind, Trip, is_about_sale,
-};
-use crate::domain::cases::current_judgement::{CurrentContract, PlannedTrip};
-use crate::domain::cases::evidence::VehicleEvidence;
-use crate::domain::cases::state_chart::State;
-use crate::domain::cases::text::normalise_text;
+use crate::cases::case::{Case, DeclaredFacts, Exporter, ExporterKind, Trip, is_about_sale};
+use crate::cases::current_judgement::{CurrentContract, PlannedTrip};
+use crate::cases::evidence::VehicleEvidence;
+use crate::cases::state_chart::State;
+use crate::cases::text::normalise_text;
 use crate::named_enum::named_enum;
 
 /// From this many days before its deadline, a deregistration counts as due.
@@ -151,7 +149,8 @@ impl Company {
         }
     }
 
-    pub(crate) fn to_declared_facts(&self) -> DeclaredFacts {
+    /// The facts that the company states about itself.
+    pub fn to_declared_facts(&self) -> DeclaredFacts {
         collect_declared_facts([
             (Fact::CreditState.name(), text_or_null(&self.credit_state)),
             (
@@ -386,9 +385,11 @@ pub struct TradeData {
 }
 
 /// A case with its company, contract and terms of sale.
-pub(crate) struct Car {
-    pub(crate) case: Case,
-    pub(crate) trade: TradeData,
+pub struct Car {
+    /// The case.
+    pub case: Case,
+    /// What the exporter entered for it.
+    pub trade: TradeData,
 }
 
 impl TradeData {

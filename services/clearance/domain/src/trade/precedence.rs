@@ -8,9 +8,9 @@ use tongguan_vocabulary::{has_type_code, latin_name_of_make};
 
 use super::TradeData;
 use super::warning::SaleWarning;
-use crate::domain::cases::admitted_bars::list_admitted_bars;
-use crate::domain::cases::evidence::FactMap;
-use crate::domain::cases::{Case, DeclaredFacts};
+use crate::cases::admitted_bars::list_admitted_bars;
+use crate::cases::evidence::FactMap;
+use crate::cases::{Case, DeclaredFacts};
 
 /// A list rounds the mileage, and the car is driven to its inspection.
 const MAX_KM_SINCE_LISTING: f64 = 2_000.0;
