@@ -14,7 +14,7 @@ mod licences;
 mod lost_keys;
 mod manufacturers;
 mod metrics;
-pub mod papers;
+mod papers;
 mod peers;
 pub mod restored;
 mod rpc;

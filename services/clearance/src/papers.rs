@@ -2,7 +2,6 @@
 //!
 //! It may call [`cases`](crate::cases), [`licences`](crate::licences) and [`trade`](crate::trade).
 
-pub mod domain;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod store;

@@ -7,6 +7,7 @@ pub mod cases;
 pub mod certificates;
 pub mod licences;
 mod named_enum;
+pub mod papers;
 #[cfg(test)]
 mod samples;
 pub mod trade;

@@ -19,8 +19,8 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use crate::cases::store::CaseStore;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::{PaperMarks, StoredPrint};
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::{PaperMarks, StoredPrint};
 
 const READ_PRINTS: &str = "
     select p.body, p.latest_id, p.printed_at, p.scan_sha256, p.scanned_at, m.voided_at, m.void_reason, m.erased_at

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// The name under which the price of a car is entered.
 pub const PRICE: &str = "car.price";
 /// The name under which the currency of a contract is entered.
-pub const CURRENCY: &str = "contract.currency";
+pub(crate) const CURRENCY: &str = "contract.currency";
 /// The currency in which [`PRICE`] was entered. It is stored beside the price, and cannot be entered itself.
 const PRICE_CURRENCY: &str = "car.price_currency";
 
@@ -64,7 +64,7 @@ impl EnteredValues {
     }
 
     /// The currency of the entered price; `None` if there is no such price, or nobody has named a currency.
-    pub fn price_currency(&self) -> Option<&str> {
+    pub(crate) fn price_currency(&self) -> Option<&str> {
         self.get(PRICE)?;
         self.get(PRICE_CURRENCY).or_else(|| self.get(CURRENCY))
     }
@@ -93,7 +93,7 @@ impl EnteredValues {
 }
 
 /// True for equal texts, and for equal numbers such as 9400.5 and 9400.50.
-pub fn is_same_value(first: &str, second: &str) -> bool {
+pub(crate) fn is_same_value(first: &str, second: &str) -> bool {
     let without_zeros = |text| match str::split_once(text, '.') {
         Some((whole, decimals)) => (whole, decimals.trim_end_matches('0')),
         None => (text, ""),

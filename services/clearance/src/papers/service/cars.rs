@@ -15,10 +15,10 @@ use crate::domain::cases::Case;
 use crate::domain::cases::evidence::{CarFinding, GatheredEvidence};
 use crate::domain::cases::findings::disclose_findings;
 use crate::domain::licences::{Batch, BatchState};
+use crate::domain::papers::{rules, values};
 use crate::domain::trade::Contract;
 use crate::domain::trade::entered::EnteredValues;
 use crate::error::Error;
-use crate::papers::domain::{rules, values};
 
 /// Most vehicles in one call of a peer.
 const MAX_VINS_PER_CALL: usize = 100;

@@ -9,9 +9,9 @@ use super::drafts::DraftCache;
 use super::print::{PaperFile, ensure_ready};
 use super::{Papers, SelectedCases};
 use crate::cases::service::rights::may_see_company;
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::IssuedPaper;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::IssuedPaper;
 
 /// A draft or a revision that only needs its format and its language.
 #[derive(Clone)]

@@ -8,11 +8,11 @@ use super::Papers;
 use super::print::PaperFile;
 use crate::domain::cases::Case;
 use crate::domain::cases::evidence::GatheredEvidence;
+use crate::domain::papers::history::IssuedPaper;
+use crate::domain::papers::values::collect_paper_values;
 use crate::domain::trade::TradeData;
 use crate::domain::trade::buyer::BuyerId;
 use crate::error::Error;
-use crate::papers::domain::history::IssuedPaper;
-use crate::papers::domain::values::collect_paper_values;
 
 /// A car as its papers describe it. A text that is not known is empty.
 pub(crate) struct CarDescription {

@@ -10,10 +10,10 @@ use super::{PaperSelection, Papers, SelectedCases};
 use crate::cases::service::Page;
 use crate::cases::service::callers::RecordId;
 use crate::domain::cases::Case;
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::{IssueHistory, IssuedPaper, StoredPrint};
+use crate::domain::papers::issue::IssueIntent;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::{IssueHistory, IssuedPaper, StoredPrint};
-use crate::papers::domain::issue::IssueIntent;
 use crate::papers::store::register::RegisterQuery;
 use crate::trade::service::PageRequest;
 

@@ -10,11 +10,11 @@ use super::drafts::DraftCache;
 use super::print::ensure_ready;
 use super::{PaperSelection, Papers, SelectedCases};
 use crate::cases::store::restored_copy::is_issuing_suspended;
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::{IssueHistory, IssuedPaper};
+use crate::domain::papers::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber, Overlap};
 use crate::domain::trade::number_series::NumberSeries;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::{IssueHistory, IssuedPaper};
-use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber, Overlap};
 use crate::papers::store::issuing::NewIssue;
 use crate::trade::store::restored_numbers::SeriesKind;
 

@@ -15,13 +15,13 @@ use uuid::Uuid;
 use super::cars::CarsForPapers;
 use super::drafts::DraftCache;
 use super::{PaperSelection, Papers, SelectedCases};
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::changes::Comparison;
+use crate::domain::papers::history::{IssueHistory, IssuedPaper, StoredPrint};
+use crate::domain::papers::issue::{IssueIntent, IssueObstacle, KnownNumber};
+use crate::domain::papers::price::currency_on_record;
 use crate::domain::trade::entered::EnteredValues;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::changes::Comparison;
-use crate::papers::domain::history::{IssueHistory, IssuedPaper, StoredPrint};
-use crate::papers::domain::issue::{IssueIntent, IssueObstacle, KnownNumber};
-use crate::papers::domain::price::currency_on_record;
 use crate::trade::service::edits::copy_terms_to_keep;
 
 const MAX_PRINTS_PER_PAPER: usize = 20;

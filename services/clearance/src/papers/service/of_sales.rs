@@ -12,11 +12,11 @@ use super::drafts::DraftCache;
 use super::list::IssuedView;
 use crate::cases::service::rights::needs_mandate;
 use crate::domain::cases::Case;
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::IssuedPaper;
 use crate::domain::trade::buyer::BuyerId;
 use crate::domain::trade::tasks::Task;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::IssuedPaper;
 use crate::peers::default_on_outage;
 use crate::trade::service::views::CarView;
 

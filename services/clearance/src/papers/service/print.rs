@@ -12,9 +12,9 @@ use tracing::instrument;
 use super::cars::CarsForPapers;
 use super::copies::{PaperToWrite, ensure_format_is_offered};
 use super::{PaperSelection, Papers, SelectedCases};
+use crate::domain::papers::history::IssueHistory;
+use crate::domain::papers::issue::{IssueIntent, IssuePlan};
 use crate::error::Error;
-use crate::papers::domain::history::IssueHistory;
-use crate::papers::domain::issue::{IssueIntent, IssuePlan};
 
 // A refusal travels in a header, whose size is limited. `ListPapers` names all cars and obstacles.
 const MAX_NAMED_VINS: usize = 3;

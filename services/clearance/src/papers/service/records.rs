@@ -9,11 +9,11 @@ use uuid::Uuid;
 
 use super::{Papers, SelectedCases};
 use crate::domain::cases::Case;
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::IssueHistory;
 use crate::domain::trade::buyer::is_same_spelling;
 use crate::domain::trade::kept_terms::BUYER_NAME;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::IssueHistory;
 use crate::papers::store::NewPrint;
 
 impl Papers {

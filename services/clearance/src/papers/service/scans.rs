@@ -17,10 +17,10 @@ use crate::cases::service::document_files::OpenedFile;
 use crate::cases::store::document_files::content_to_column;
 use crate::domain::cases::Case;
 use crate::domain::cases::document::ServiceOutlet;
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::IssueHistory;
 use crate::domain::trade::scan::{ScannedFile, is_same_document};
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::IssueHistory;
 
 /// Most changes that a refusal names. `ListPapers` names all.
 const MAX_NAMED_CHANGES: usize = 10;

@@ -15,12 +15,12 @@ use super::Papers;
 use super::drafts::DraftCache;
 use crate::domain::cases::Case;
 use crate::domain::licences::Batch;
+use crate::domain::papers::changes::concerns_car;
+use crate::domain::papers::flaws::{Flaw, FlawedPaper, describe_flaws, warn_of_unchecked_papers};
+use crate::domain::papers::scans::SIGNED_KINDS;
+use crate::domain::papers::signed::{SignedPaper, are_terms_withdrawn, list_signed_papers};
 use crate::domain::trade::warning::SaleWarning;
 use crate::error::Error;
-use crate::papers::domain::changes::concerns_car;
-use crate::papers::domain::flaws::{Flaw, FlawedPaper, describe_flaws, warn_of_unchecked_papers};
-use crate::papers::domain::scans::SIGNED_KINDS;
-use crate::papers::domain::signed::{SignedPaper, are_terms_withdrawn, list_signed_papers};
 use crate::trade::service::application::Application;
 use crate::trade::service::views::CarView;
 

@@ -9,8 +9,8 @@ use tongguan_storage::{self as storage, Instant, Result, Tx, execute, on};
 use tongguan_vocabulary::Tenant;
 
 use super::{PaperStore, rewrite_print};
+use crate::domain::papers::PrintedPaper;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
 
 impl PaperStore {
     /// The copy of a print's revision; `None` if version 0.3.0 issued it, or if it was erased.

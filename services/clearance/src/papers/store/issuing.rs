@@ -11,11 +11,11 @@ use super::{NewPrint, PaperStore, read_prints_of_cases, rewrite_print, save_prin
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::sales::lock_sales;
 use crate::domain::cases::sale::SoldCars;
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::{IssueHistory, IssuedPaper};
+use crate::domain::papers::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber};
 use crate::domain::trade::number_series::NumberSeries;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::{IssueHistory, IssuedPaper};
-use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber};
 use crate::trade::store::clauses::copy_clauses_to_contract;
 use crate::trade::store::entered::forget_entered_value;
 use crate::trade::store::number_series::LockedSeries;

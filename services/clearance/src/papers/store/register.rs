@@ -6,7 +6,7 @@ use tongguan_vocabulary::Tenant;
 
 use super::{PaperStore, READ_PRINTS, sort_newest_first};
 use crate::domain::cases::sale::SoldCars;
-use crate::papers::domain::history::{IssueHistory, IssuedPaper};
+use crate::domain::papers::history::{IssueHistory, IssuedPaper};
 
 /// The filters of the register.
 pub(crate) struct RegisterQuery<'a> {

@@ -14,9 +14,9 @@ use crate::cases::store::sale_records::{CurrentTerms, SaleRecords};
 use crate::domain::cases::Case;
 use crate::domain::cases::admitted_bars::list_admitted_bars;
 use crate::domain::cases::own_records::ObsoleteScan;
+use crate::domain::papers::scans::REVISABLE_KINDS;
 use crate::domain::trade::Company;
 use crate::licences::store::LicenceStore;
-use crate::papers::domain::scans::REVISABLE_KINDS;
 use crate::trade::store::TradeStore;
 
 /// The stores that hold the records of sales.

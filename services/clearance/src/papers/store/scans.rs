@@ -9,7 +9,7 @@ use tongguan_vocabulary::Tenant;
 
 use super::{PaperStore, PrintRow, READ_PRINTS, sort_newest_first};
 use crate::domain::cases::Case;
-use crate::papers::domain::scans::{AttachedPrints, find_document_for_paper, read_print_number};
+use crate::domain::papers::scans::{AttachedPrints, find_document_for_paper, read_print_number};
 
 /// A file, and a print whose scan it is.
 #[derive(sqlx::FromRow)]

@@ -9,9 +9,9 @@ use super::{
     check_contract_fits_kind, decode_language, decode_print_number, decode_selection,
     decode_selection_or_contract, encode_change, encode_ids, find_format,
 };
+use crate::domain::papers::PrintedPaper;
+use crate::domain::papers::history::IssuedPaper;
 use crate::domain::trade::kept_terms::BUYER_NAME;
-use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::history::IssuedPaper;
 use crate::papers::service::issued::{DownloadRequest, IssueRequest};
 use crate::papers::service::list::IssuedView;
 use crate::wire::{encode_day, text_or_empty};

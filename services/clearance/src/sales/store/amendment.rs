@@ -12,11 +12,11 @@ use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::domain::cases::Case;
 use crate::domain::cases::peer_events::AffectedCases;
 use crate::domain::licences::{Batch, BatchState};
+use crate::domain::papers::price::restate_price;
 use crate::domain::trade::kept_terms::KeptTerms;
 use crate::domain::trade::{Car, Price, TradeData};
 use crate::error::Error;
 use crate::licences::store::{ensure_state, read_batch, save_batch};
-use crate::papers::domain::price::restate_price;
 use crate::trade::store::entered::save_entered_values;
 use crate::trade::store::kept_terms::{read_kept_terms, write_kept_terms};
 

@@ -11,8 +11,8 @@ use super::history::{IssueHistory, StoredPrint};
 use super::scans::{
     AttachedPrints, PrintState, SIGNED_KINDS, SignedPrint, find_document_for_paper,
 };
-use crate::domain::cases::Case;
-use crate::domain::trade::Contract;
+use crate::cases::Case;
+use crate::trade::Contract;
 
 /// A signed print on which a car rests.
 #[derive(Debug, Clone, Copy)]

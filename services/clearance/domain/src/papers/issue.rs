@@ -382,8 +382,8 @@ mod tests {
     use tongguan_papers::{Car, Consignment, TemplateLibrary};
 
     use super::*;
-    use crate::domain::cases::sale::SoldCars;
-    use crate::papers::domain::history::{PaperMarks, StoredPrint};
+    use crate::cases::sale::SoldCars;
+    use crate::papers::history::{PaperMarks, StoredPrint};
 
     const VIN: &str = "LSVTGE018N0001030";
 

@@ -5,8 +5,8 @@ use tongguan_papers::{Kind, Text};
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
-use crate::domain::cases::Case;
-use crate::domain::trade::warning::SaleWarning;
+use crate::cases::Case;
+use crate::trade::warning::SaleWarning;
 
 /// Why a signed paper does not show today's sale.
 #[derive(Debug, Clone, PartialEq, Eq)]

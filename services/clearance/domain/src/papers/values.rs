@@ -5,14 +5,14 @@ use tongguan_papers::{Car, Conflict, Values};
 use tongguan_vocabulary::{Odometer, PartialDate, find_type_code, latin_name_of_make};
 
 use super::price::add_price;
-use crate::domain::cases::case::Case;
-use crate::domain::cases::document::DocumentKind;
-use crate::domain::cases::evidence::{GatheredEvidence, VehicleEvidence};
-use crate::domain::cases::{State, after_sales_letter};
-use crate::domain::trade::clauses::Clauses;
-use crate::domain::trade::entered::{EnteredValues, PRICE, is_same_value};
-use crate::domain::trade::kept_terms::SaleTerms;
-use crate::domain::trade::{Company, Contract, TradeData};
+use crate::cases::case::Case;
+use crate::cases::document::DocumentKind;
+use crate::cases::evidence::{GatheredEvidence, VehicleEvidence};
+use crate::cases::{State, after_sales_letter};
+use crate::trade::clauses::Clauses;
+use crate::trade::entered::{EnteredValues, PRICE, is_same_value};
+use crate::trade::kept_terms::SaleTerms;
+use crate::trade::{Company, Contract, TradeData};
 
 /// The name under which a sales contract prints its after-sales clauses.
 pub const AFTER_SALES: &str = "contract.after_sales";

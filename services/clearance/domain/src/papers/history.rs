@@ -8,7 +8,7 @@ use tongguan_papers::{IssueMark, Kind};
 use uuid::Uuid;
 
 use super::PrintedPaper;
-use crate::domain::cases::sale::SoldCars;
+use crate::cases::sale::SoldCars;
 
 impl PrintedPaper {
     /// The number and revision of an issued paper. An invoice from before the series has its typed number, or else its print

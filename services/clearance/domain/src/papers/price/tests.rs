@@ -6,11 +6,11 @@ use serde_json::json;
 use tongguan_papers::Car;
 
 use super::*;
-use crate::domain::cases::evidence::GatheredEvidence;
-use crate::domain::trade::entered::EnteredValues;
-use crate::domain::trade::{Buyer, CarTerms, Contract, TradeData};
-use crate::papers::domain::values::collect_paper_values;
+use crate::cases::evidence::GatheredEvidence;
+use crate::papers::values::collect_paper_values;
 use crate::samples::sample_case;
+use crate::trade::entered::EnteredValues;
+use crate::trade::{Buyer, CarTerms, Contract, TradeData};
 
 const DOLLARS: (&str, &str) = (CURRENCY, "USD");
 const AMOUNT: (&str, &str) = (PRICE, "18400");

@@ -4,11 +4,11 @@ use tongguan_facts::{Fact, Kind, is_declarable};
 use tongguan_papers::{RuleCheck, RuleResult, RuleStatus, Text};
 use tongguan_vocabulary::CN_EXPORT;
 
-use crate::domain::cases::case::Case;
-use crate::domain::cases::evidence::{RuleReason, RulesEvaluation};
-use crate::domain::cases::judgement::Judgement;
-use crate::domain::cases::state_chart::State;
-use crate::domain::cases::verdict::{MarketOutcome, RuleEffect, RuleVerdict};
+use crate::cases::case::Case;
+use crate::cases::evidence::{RuleReason, RulesEvaluation};
+use crate::cases::judgement::Judgement;
+use crate::cases::state_chart::State;
+use crate::cases::verdict::{MarketOutcome, RuleEffect, RuleVerdict};
 
 /// Reduces the judgement of a car to what its declaration of conformity shows.
 pub fn to_rule_check(judgement: &Judgement, case: &Case) -> RuleCheck {

@@ -6,11 +6,11 @@ use tongguan_papers::Kind;
 
 use super::history::{IssueHistory, StoredPrint};
 use super::{PRINT_NUMBER_DIGITS, PrintedPaper};
-use crate::domain::cases::Case;
-use crate::domain::cases::document::{Document, DocumentKind};
-use crate::domain::cases::own_records::ObsoleteScan;
-use crate::domain::cases::sale::SoldCars;
-use crate::domain::trade::scan::PRINTED_CONTRACT_LANGUAGE;
+use crate::cases::Case;
+use crate::cases::document::{Document, DocumentKind};
+use crate::cases::own_records::ObsoleteScan;
+use crate::cases::sale::SoldCars;
+use crate::trade::scan::PRINTED_CONTRACT_LANGUAGE;
 
 /// The papers that can be voided and revised, and whose scans become documents.
 pub const REVISABLE_KINDS: [Kind; 3] = [Kind::SalesContract, Kind::Invoice, Kind::PackingList];

@@ -6,10 +6,10 @@ use serde_json::Value;
 use tongguan_facts::Fact;
 use tongguan_papers::{Conflict, Values};
 
-use crate::domain::cases::case::Case;
-use crate::domain::trade::Price;
-use crate::domain::trade::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
-use crate::domain::trade::kept_terms::SaleTerms;
+use crate::cases::case::Case;
+use crate::trade::Price;
+use crate::trade::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
+use crate::trade::kept_terms::SaleTerms;
 
 /// The currency of a declared price that names none.
 const DEFAULT_CURRENCY: &str = "CNY";

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::history::{IssueHistory, IssuedPaper};
 use super::{PrintedPaper, is_vin_of};
-use crate::domain::cases::Case;
+use crate::cases::Case;
 
 /// A contract is signed before its cars are driven to the inspection and to the border.
 const MILEAGE_TOLERANCE_KM: u32 = 1_000;

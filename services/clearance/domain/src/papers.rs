@@ -20,14 +20,12 @@ use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
 use self::values::AFTER_SALES;
-use crate::domain::cases::case::Case;
-use crate::domain::cases::document::{
-    Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
-};
-use crate::domain::trade::buyer::BuyerId;
-use crate::domain::trade::entered::is_about_buyer;
-use crate::domain::trade::kept_terms::BUYER_NAME;
-use crate::domain::trade::scan::{PRINTED_CONTRACT_LANGUAGE, ScannedFile};
+use crate::cases::case::Case;
+use crate::cases::document::{Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet};
+use crate::trade::buyer::BuyerId;
+use crate::trade::entered::is_about_buyer;
+use crate::trade::kept_terms::BUYER_NAME;
+use crate::trade::scan::{PRINTED_CONTRACT_LANGUAGE, ScannedFile};
 
 const PRINT_NUMBER_DIGITS: usize = 12;
 
