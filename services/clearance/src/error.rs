@@ -16,7 +16,7 @@ use crate::domain::cases::judgement::StaleJudgement;
 use crate::domain::cases::state_chart::IllegalTransition;
 use crate::domain::certificates::approved::ApprovedStepError;
 use crate::domain::certificates::certificate::CertificateRefusal;
-use crate::supervision::domain::OfficerActionError;
+use crate::domain::supervision::OfficerActionError;
 
 /// An error of the clearance service.
 #[derive(Debug, thiserror::Error)]

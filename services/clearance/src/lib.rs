@@ -23,7 +23,7 @@ mod sales;
 mod samples;
 mod services;
 mod startup;
-pub mod supervision;
+mod supervision;
 mod trade;
 mod wire;
 mod worker;

@@ -2,7 +2,6 @@
 //!
 //! It may call [`cases`](crate::cases) and [`certificates`](crate::certificates).
 
-pub mod domain;
 pub(crate) mod service;
 pub(crate) mod store;
 pub(crate) mod wire;

@@ -28,7 +28,7 @@ pub mod mandate;
 pub mod own_records;
 pub mod paper_report;
 pub mod peer_events;
-pub mod reason;
+pub(crate) mod reason;
 pub mod reconcile;
 mod record_id;
 pub mod report_number;

@@ -10,4 +10,5 @@ mod named_enum;
 pub mod papers;
 #[cfg(test)]
 mod samples;
+pub mod supervision;
 pub mod trade;

@@ -37,14 +37,13 @@ impl Reason {
 }
 
 /// A sentence in the two languages that a decision stores.
-pub struct BilingualSentence {
+pub(crate) struct BilingualSentence {
     pub(super) en: String,
     pub(super) zh: String,
 }
 
 impl BilingualSentence {
-    /// From its English and its Chinese text.
-    pub fn new(en: &str, zh: &str) -> Self {
+    pub(crate) fn new(en: &str, zh: &str) -> Self {
         Self {
             en: en.to_owned(),
             zh: zh.to_owned(),
@@ -52,7 +51,7 @@ impl BilingualSentence {
     }
 
     /// Builds a reason of a decision with this sentence as its text and `rule` as its id.
-    pub fn into_reason(self, rule: String, severity: ReasonSeverity) -> Reason {
+    pub(crate) fn into_reason(self, rule: String, severity: ReasonSeverity) -> Reason {
         let effect = match severity {
             ReasonSeverity::Refuses => RuleEffect::Prohibit,
             ReasonSeverity::NeedsInformation => RuleEffect::Refer,

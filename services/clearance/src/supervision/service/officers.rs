@@ -15,12 +15,12 @@ use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::{Case, DecisionOutcome, RecordId, State};
 use crate::domain::certificates::certificate::CertificateState;
-use crate::error::Error;
-use crate::metrics;
-use crate::supervision::domain::{
+use crate::domain::supervision::{
     self as officers, DecisionContext, Officer, OfficerAction, OfficerActionError,
     OfficerActionOutcome, RevocationReason,
 };
+use crate::error::Error;
+use crate::metrics;
 use crate::supervision::store::SupervisionStore;
 
 /// [`officers::decide_as_single_officer`] or [`officers::override_decision`].

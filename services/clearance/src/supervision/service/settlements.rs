@@ -10,8 +10,8 @@ use crate::cases::store::AuditEvent;
 use crate::domain::cases::Case;
 use crate::domain::cases::car_history::timeline::{REOPENED, SETTLED};
 use crate::domain::certificates::certificate::CertificateState;
+use crate::domain::supervision::{DecisionContext, reopen_entry, settle_entry};
 use crate::error::Error;
-use crate::supervision::domain::{DecisionContext, reopen_entry, settle_entry};
 
 #[derive(Clone, Copy)]
 pub(crate) enum EntryAction {

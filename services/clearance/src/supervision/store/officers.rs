@@ -17,10 +17,10 @@ use crate::certificates::store::{
 use crate::domain::cases::peer_events::AffectedCases;
 use crate::domain::cases::{Case, sandbox};
 use crate::domain::certificates::certificate::CertificateState;
-use crate::error::Error;
-use crate::supervision::domain::{
+use crate::domain::supervision::{
     DecisionContext, OfficerAction, RevocationReason, SettlementChange, revoke_certificate,
 };
+use crate::error::Error;
 
 /// An officer's decision on a case. It must be pure, because it runs again after a conflict with another writer.
 pub(crate) type OfficerDecision<'a> = &'a (

@@ -8,7 +8,7 @@ use crate::cases::wire::enums::decode_decision_outcome;
 use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::wire::decode_traced_certificate_id;
 use crate::domain::cases::DecisionOutcome;
-use crate::supervision::domain::RevocationReason;
+use crate::domain::supervision::RevocationReason;
 use crate::supervision::service::officers::{DropProposalRequest, OfficerDecisionRequest};
 use crate::supervision::service::settlements::{EntryAction, SettlementRequest};
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};

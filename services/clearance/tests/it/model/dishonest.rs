@@ -7,9 +7,6 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use stateright::{Checker as _, HasDiscoveries, Model, Property};
-use tongguan_clearance::supervision::domain::{
-    self as officers, DecisionContext, Officer, OfficerAction, RevocationReason,
-};
 use tongguan_clearance_domain::cases::authorities::Authorities;
 use tongguan_clearance_domain::cases::decision::{self, DecisionResult};
 use tongguan_clearance_domain::cases::document::IssuerKind;
@@ -18,6 +15,9 @@ use tongguan_clearance_domain::cases::{
     Case, Decision, DecisionOutcome, Document, DocumentContent, DocumentKind, Event, State, blocker,
 };
 use tongguan_clearance_domain::certificates::certificate::CertificateState;
+use tongguan_clearance_domain::supervision::{
+    self as officers, DecisionContext, Officer, OfficerAction, RevocationReason,
+};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 

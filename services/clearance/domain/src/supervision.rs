@@ -15,14 +15,14 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use self::deciding_officers::DecidingOfficers;
-use crate::domain::cases::authorities::Authorities;
-use crate::domain::cases::case::{Case, OverrideProposal, PermissionObstacle};
-use crate::domain::cases::decision::DecisionOutcome;
-use crate::domain::cases::judgement::{Judgement, StaleJudgement};
-use crate::domain::cases::state_chart::{Event, IllegalTransition, State};
-use crate::domain::cases::stop_order::{StopOrder, StopOrderKind};
-use crate::domain::certificates::approved::ApprovedStepError;
-use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
+use crate::cases::authorities::Authorities;
+use crate::cases::case::{Case, OverrideProposal, PermissionObstacle};
+use crate::cases::decision::DecisionOutcome;
+use crate::cases::judgement::{Judgement, StaleJudgement};
+use crate::cases::state_chart::{Event, IllegalTransition, State};
+use crate::cases::stop_order::{StopOrder, StopOrderKind};
+use crate::certificates::approved::ApprovedStepError;
+use crate::certificates::certificate::{CertificateRefusal, CertificateState};
 
 /// An officer. A subject identifies a person only within one office.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use tongguan_vocabulary::Tenant;
 
 use super::{DecisionContext, OfficerAction, OfficerActionError};
-use crate::domain::cases::Case;
-use crate::domain::cases::car_history::timeline::{HistoryEntry, Observation};
-use crate::domain::cases::car_history::{CarHistory, Reopening, Settlement};
-use crate::domain::cases::case::PermissionObstacle;
-use crate::domain::cases::ground::Ground;
+use crate::cases::Case;
+use crate::cases::car_history::timeline::{HistoryEntry, Observation};
+use crate::cases::car_history::{CarHistory, Reopening, Settlement};
+use crate::cases::case::PermissionObstacle;
+use crate::cases::ground::Ground;
 
 /// The change of a car's settlements that one call makes.
 #[derive(Debug, Clone)]

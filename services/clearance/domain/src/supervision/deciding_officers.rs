@@ -1,20 +1,20 @@
 //! Checks that the deciding officers have the right to an action, and applies it to the case.
 
 use super::{DecisionContext, Officer, OfficerAction, OfficerActionError, OfficerActionOutcome};
-use crate::domain::cases::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
-use crate::domain::cases::case::{Case, PermissionObstacle};
-use crate::domain::cases::checks;
-use crate::domain::cases::correction::{Correction, CorrectionStatus};
-use crate::domain::cases::decision::{
+use crate::cases::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use crate::cases::case::{Case, PermissionObstacle};
+use crate::cases::checks;
+use crate::cases::correction::{Correction, CorrectionStatus};
+use crate::cases::decision::{
     Decider, Decision, DecisionOutcome, EvidenceReference, ReasonSeverity,
 };
-use crate::domain::cases::judgement::{Judgement, StaleJudgement, Weight};
-use crate::domain::cases::reason::BilingualSentence;
-use crate::domain::cases::state_chart::{self, Event};
-use crate::domain::cases::stop_order::{self, StopOrder, StopOrderKind};
-use crate::domain::cases::verdict::EvidenceOrigin;
-use crate::domain::certificates::approved::{self};
-use crate::domain::certificates::certificate::CertificateState;
+use crate::cases::judgement::{Judgement, StaleJudgement, Weight};
+use crate::cases::reason::BilingualSentence;
+use crate::cases::state_chart::{self, Event};
+use crate::cases::stop_order::{self, StopOrder, StopOrderKind};
+use crate::cases::verdict::EvidenceOrigin;
+use crate::certificates::approved::{self};
+use crate::certificates::certificate::CertificateState;
 
 /// Says that the tenant's officers decided in place of an authority.
 const NO_AUTHORITY: &str =
