@@ -2,7 +2,6 @@
 //!
 //! It may call [`cases`](crate::cases), [`certificates`](crate::certificates), [`trade`](crate::trade) and [`papers`](crate::papers).
 
-mod domain;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod store;

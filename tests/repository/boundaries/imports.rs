@@ -25,6 +25,7 @@ const SERVICES: [&str; 7] = [
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
 const LIBRARIES: [(&str, &[&str], &[&str]); 28] = [
+    // It warns of an entered value that the rule packs cannot read. Only destinations evaluates them.
     (
         "clearance-domain",
         &["certificate", "language", "papers", "rules", "vocabulary"],
@@ -232,8 +233,7 @@ fn check_package(package: &Package) -> Vec<Violation> {
                         // The console's forms offer the values that a fact can have, and it cuts off what phones append to a JPEG.
                         // It prints a buyer's pages as one PDF.
                         | ("console", "rules" | "files" | "papers")
-                        // Clearance warns of an entered value that the rules cannot read. Only destinations evaluates them.
-                        | ("clearance", "rules" | "clearance-domain")
+                        | ("clearance", "clearance-domain")
                         | ("inspection" | "clearance", "files" | "papers" | "scans")
                         | ("maintenance", "damage")
                         // Car lists are uploaded through the gateway.

@@ -3,6 +3,7 @@
 //! Each module has the rules of one feature. The service `tongguan-clearance` has a module of the
 //! same name, which loads the records, calls these rules and stores the result.
 
+pub mod buyer_links;
 pub mod cases;
 pub mod certificates;
 pub mod licences;

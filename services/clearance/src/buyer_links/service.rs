@@ -12,7 +12,6 @@ use tongguan_vocabulary::{Clock, FieldFault, Ids, Tenant};
 use uuid::Uuid;
 
 pub(crate) use self::downloads::BuyerFile;
-use super::domain::Downloads;
 use super::store::{BuyerLink, BuyerLinkStore, LinkHandover};
 use crate::cases::service::Cases;
 use crate::cases::service::findings::{Disclosure, evidence_for_exporter};
@@ -22,6 +21,7 @@ use crate::certificates::service::Certificates;
 use crate::certificates::service::sources::Background;
 use crate::certificates::service::standing::CertifiedCar;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::buyer_links::Downloads;
 use crate::domain::cases::Case;
 use crate::domain::cases::evidence::GatheredEvidence;
 use crate::domain::cases::sale::SoldCars;

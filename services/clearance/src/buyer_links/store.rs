@@ -5,8 +5,8 @@ use tongguan_storage::{self as storage, Database, Instant, Result, Tx, execute, 
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use super::domain::Downloads;
 use crate::cases::store::CaseStore;
+use crate::domain::buyer_links::Downloads;
 use crate::domain::trade::buyer::BuyerId;
 use crate::domain::trade::kept_terms::SaleTerms;
 

@@ -11,11 +11,11 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::evidence::{AdmittedBy, CarReading, ReadingOrigin};
 use tongguan_vocabulary::{FieldFault, PartialDate};
 
-use super::domain::{DOWNLOADABLE, Downloads};
 use super::service::{BuyerFile, BuyerView, NewBuyerLink};
 use super::store::{BuyerLink, LinkHandover};
 use crate::certificates::wire::warnings::encode_caveats;
 use crate::certificates::wire::{encode_background, encode_headline};
+use crate::domain::buyer_links::{DOWNLOADABLE, Downloads};
 use crate::domain::cases::Case;
 use crate::domain::cases::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::domain::cases::sources::{ExportStep, Level};

@@ -3,7 +3,7 @@
 use tongguan_papers::Kind;
 
 /// The files that a link can offer, in the order in which a buyer gets them.
-pub(crate) const DOWNLOADABLE: [Kind; 4] = [
+pub const DOWNLOADABLE: [Kind; 4] = [
     Kind::InspectionReport,
     Kind::ProformaInvoice,
     Kind::Invoice,
@@ -12,11 +12,11 @@ pub(crate) const DOWNLOADABLE: [Kind; 4] = [
 
 /// The files that one link offers.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Downloads(Vec<Kind>);
+pub struct Downloads(Vec<Kind>);
 
 impl Downloads {
     /// The downloadable files among those with these names.
-    pub(crate) fn from_names(names: &[&str]) -> Self {
+    pub fn from_names(names: &[&str]) -> Self {
         Self(
             DOWNLOADABLE
                 .into_iter()
@@ -25,11 +25,13 @@ impl Downloads {
         )
     }
 
-    pub(crate) fn kinds(&self) -> &[Kind] {
+    /// The offered files.
+    pub fn kinds(&self) -> &[Kind] {
         &self.0
     }
 
-    pub(crate) fn names(&self) -> Vec<&'static str> {
+    /// The names under which they are stored.
+    pub fn names(&self) -> Vec<&'static str> {
         self.0.iter().map(|kind| kind.as_str()).collect()
     }
 }
