@@ -6,7 +6,7 @@ pub mod fsck;
 pub(crate) mod issuer;
 pub(crate) mod keys;
 pub(crate) mod knowledge;
-pub mod restored;
+pub(crate) mod restored;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod store;
