@@ -3,6 +3,7 @@
 
 mod cost_sheets;
 mod intended_breaks;
+mod stored_cases;
 
 use std::process::Command;
 use std::time::Duration;
@@ -348,6 +349,9 @@ async fn assert_release_data_works(release: Release, settings: Settings, mut cal
         migrate(&database, &Settings::default().service(role).migrations())
             .await
             .unwrap();
+        if role == Role::Clearance {
+            stored_cases::assert_cases_keep_their_content(release, &database).await;
+        }
         databases.push((role, database));
     }
     let upgraded = UpgradedSuite::start(settings.clone()).await;

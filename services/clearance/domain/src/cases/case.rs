@@ -7,6 +7,7 @@ mod disputes;
 mod expiry;
 mod invalid_decision;
 mod steps;
+mod stored;
 mod taking_back;
 mod vehicle_summary;
 
@@ -20,6 +21,7 @@ use uuid::Uuid;
 
 pub use self::customs_values::CustomsValues;
 use super::blocker::ExportBlocker;
+use super::compliance::ComplianceStatus;
 use super::correction::{Correction, PastSubmission};
 use super::decision::{Decision, DecisionOutcome};
 use super::document::{Document, DocumentKind};
@@ -27,6 +29,8 @@ use super::earlier_evidence::EarlierEvidence;
 use super::exit::VehicleExit;
 use super::ground::Ground;
 use super::journal::JournalEntry;
+use super::own_records::ObsoleteScan;
+use super::sources::{ExportStep, Provenance};
 use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
 use super::verdict::EvidenceOrigin;
 pub use agents::{MandateHistory, MandateState};
@@ -156,7 +160,8 @@ pub struct OverrideProposal {
 }
 
 /// The export of one vehicle to one destination, from its draft to the vehicle's deregistration in China.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Deserialize)]
+#[serde(from = "stored::StoredCase<'static>")]
 pub struct Case {
     /// Identity.
     pub id: Uuid,
@@ -165,45 +170,32 @@ pub struct Case {
     /// The destination market.
     pub destination: Country,
     /// The caller's own reference; empty if none was given.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub reference: String,
     /// Who exports.
     pub exporter: Exporter,
     /// Credit code of the agent that handles the case; empty if there is none. `None` if version 0.1.0 stored the case.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub agent: Option<String>,
     /// How the agent got its mandate, and whose rights were revoked.
-    #[serde(default, skip_serializing_if = "MandateHistory::is_empty")]
     pub mandate_history: MandateHistory,
     /// Mandates that wait for the exporter's confirmation, one for each agent. They are no documents of the case yet.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waiting_mandates: Vec<Document>,
     /// The exporter's recorded compliance status when the case was judged.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "standing")]
-    pub compliance: Option<super::compliance::ComplianceStatus>,
+    pub compliance: Option<ComplianceStatus>,
     /// The bars that the company or the case admitted when the case was judged.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub admitted_bars: DeclaredFacts,
     /// Its scans of void or replaced papers when the case was judged.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub obsolete_scans: Vec<super::own_records::ObsoleteScan>,
+    pub obsolete_scans: Vec<ObsoleteScan>,
     /// Stored files and the author of the compliance status when the case was judged; `None` if an older version judged it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub provenance: Option<super::sources::Provenance>,
+    pub provenance: Option<Provenance>,
     /// Steps of the export that an officer of an authority recorded.
-    #[serde(default, skip_serializing_if = "std::collections::BTreeSet::is_empty")]
-    pub by_authority: std::collections::BTreeSet<super::sources::ExportStep>,
+    pub by_authority: BTreeSet<ExportStep>,
     /// True if an office outside the tenant recorded the car's arrival abroad.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_attested_arrival: bool,
     /// The planned trip.
     pub trip: Trip,
     /// What the exporter stated in the trip, while a reservation's values stand in their place.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exporters_customs_values: Option<CustomsValues>,
     /// True from a change of the trip, the buyer or the price until the case has been judged for it.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_unjudged_trip: bool,
     /// Declared facts.
     pub declared: DeclaredFacts,
@@ -216,128 +208,84 @@ pub struct Case {
     /// Journal of evidence gathering, without outputs.
     pub steps: Vec<JournalEntry>,
     /// The decision in force.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub decision: Option<Decision>,
     /// The licence batch that holds it.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub batch: Option<Uuid>,
     /// The official licence.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub licence: Option<Licence>,
     /// The live certificate.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate: Option<Uuid>,
     /// Time when the certificate expires.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate_until: Option<OffsetDateTime>,
     /// Limit that sets the certificate's last day; `None` for certificates issued before this field existed.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate_limit: Option<ExpiryLimit>,
     /// Time when the customs reservation expires.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub reserved_until: Option<OffsetDateTime>,
     /// True if the certificate was used.
-    #[serde(rename = "consumed")]
     pub is_certificate_used: bool,
     /// The exit.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub exit: Option<VehicleExit>,
     /// True if the exit was entered only after the certificate had expired.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_exit_reported_afterwards: bool,
     /// True if the exporter cancelled the sale, or moved the car to another. The case is then closed.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_sale_cancelled: bool,
     /// Last day for the deregistration.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub deregister_by: Option<Date>,
     /// Day of the deregistration.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub deregistered: Option<Date>,
     /// Number of the deregistration document; empty if it is not known.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub deregistration_document: String,
     /// Why the case waits, if it does.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "parked")]
     pub retry_wait: Option<RetryWait>,
     /// The last override.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "overridden")]
     pub override_proposal: Option<OverrideProposal>,
     /// Why the decision no longer holds, as the sentence that people read.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub suspended_because: Option<String>,
     /// The grounds from which that sentence was made; empty if version 0.6.0 or earlier wrote the case.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub grounds: Vec<Ground>,
     /// True if that reason forbids the export. Then no officer can release the vehicle while the reason applies.
-    #[serde(default)]
     pub barred: bool,
     /// Stop orders, bans and alarms that stood against the car when the engine decided.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[serde(rename = "holds")]
     pub blockers: Vec<ExportBlocker>,
     /// Blockers that were found after the decision.
-    #[serde(rename = "late_holds")]
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub late_blockers: Vec<ExportBlocker>,
     /// Ids of the blockers that officers have waived for this case.
-    #[serde(rename = "cleared_holds")]
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub waived_blockers: BTreeSet<String>,
     /// Values that changed after the car's first submission.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub corrections: Vec<Correction>,
     /// What the rules read for earlier decisions of this case.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub past_submissions: Vec<PastSubmission>,
     /// The VINs that the car had before `CorrectCarVin`, oldest first.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub former_vins: Vec<Vin>,
     /// The evidence from earlier submissions, cases and VINs of the car, as of the last submission.
-    #[serde(default, skip_serializing_if = "EarlierEvidence::is_empty")]
     pub earlier_evidence: EarlierEvidence,
     /// The low mileages in km with which the car was submitted, in any case. Supervision goes by the lowest.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub low_mileages: BTreeSet<u32>,
     /// True if an authority has confirmed that the car's low mileage is that of a new meter.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_new_meter: bool,
     /// True if one officer of the tenant, without a second person, settled an entry of the car's history or accepted its damage.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_self_settled: bool,
     /// Late change that an officer has accepted.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub accepted_change: Option<String>,
     /// The open questions that officers settled when they reinstated the certificate.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub settled_questions: BTreeSet<String>,
     /// Id of the certificate's inspection while its body is asked to confirm values; empty otherwise.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub inspection_to_confirm: String,
     /// When the exporter is next reminded of the deregistration.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub remind_at: Option<OffsetDateTime>,
     /// Time of the first submission.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub submitted_at: Option<OffsetDateTime>,
     /// Date of the last submission in China. Serves as the application date if none was planned.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub submitted_on: Option<Date>,
     /// Date in China when the licence batch was submitted. Replaces the planned application date.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub applied_on: Option<Date>,
     /// When it was certified.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub certified_at: Option<OffsetDateTime>,
     /// Vehicle data for the licence schedule, the certificate and statistics.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub vehicle: Option<VehicleSummary>,
     /// Version, increased by one with each event.
     pub version: u64,
     /// Authorities whose officers acted on the case. They receive its later events.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub offices: Vec<Tenant>,
     /// When it was opened.
     pub created_at: OffsetDateTime,
@@ -369,7 +317,7 @@ impl Case {
             admitted_bars: DeclaredFacts::new(),
             obsolete_scans: Vec::new(),
             provenance: None,
-            by_authority: std::collections::BTreeSet::new(),
+            by_authority: BTreeSet::new(),
             has_attested_arrival: false,
             exporters_customs_values: None,
             trip,

@@ -71,28 +71,20 @@ impl<'a> SqlVisibleFields<'a> {
     }
 }
 
-/// Encodes a case without its documents and its decision, which have rows of their own. The case is the same afterwards.
+/// Encodes a case without its documents and its decision, which have rows of their own.
 ///
 /// The journal has its own column, because most changes neither read nor change it.
-pub(super) fn pack_case(tracked: &mut TrackedCase) -> Result<EncodedCase> {
+pub(super) fn pack_case(tracked: &TrackedCase) -> Result<EncodedCase> {
     let journal = tracked
         .journal_changed()
         .then(|| pack(Dictionary::Case, to_json(&tracked.case.steps)?.as_bytes()))
         .transpose()?;
 
-    // Take the parts out while the case is serialised, which saves a copy of it.
-    let case = &mut tracked.case;
-    let documents = std::mem::take(&mut case.documents);
-    let decision = case.decision.take();
-    let steps = std::mem::take(&mut case.steps);
-    let body = to_json(case);
-    case.documents = documents;
-    case.decision = decision;
-    case.steps = steps;
+    let body = to_json(&tracked.case.to_stored_body())?;
 
     Ok(EncodedCase {
-        text: to_json(&SqlVisibleFields::from_case(case))?,
-        packed: pack(Dictionary::Case, body?.as_bytes())?,
+        text: to_json(&SqlVisibleFields::from_case(&tracked.case))?,
+        packed: pack(Dictionary::Case, body.as_bytes())?,
         journal,
     })
 }

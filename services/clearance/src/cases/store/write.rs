@@ -215,7 +215,7 @@ async fn insert_case_rows(
                updated_at, month, category, powertrain, value_usd, packed, sale_id) ";
 
     let mut bodies = writes
-        .iter_mut()
+        .iter()
         .map(|write| pack_case(write.tracked))
         .collect::<Result<Vec<_>>>()?
         .into_iter();
@@ -301,7 +301,7 @@ async fn update_case_rows(tx: &mut Tx, writes: &mut [CaseWrite<'_>]) -> Result<u
         .iter()
         .any(|write| write.tracked.indexed_columns_changed());
     let mut bodies = writes
-        .iter_mut()
+        .iter()
         .map(|write| pack_case(write.tracked))
         .collect::<Result<Vec<_>>>()?
         .into_iter();

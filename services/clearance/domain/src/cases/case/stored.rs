@@ -1,0 +1,314 @@
+//! A case as it is stored: one flat record, with the names that every release has used.
+//!
+//! No release stores a combination of values that the parts of a [`Case`] cannot hold. If a row
+//! has one all the same, it opens, and is read in the way that keeps the car from leaving.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize, Serializer};
+use time::{Date, OffsetDateTime};
+use tongguan_vocabulary::{Country, Tenant, Vin};
+use uuid::Uuid;
+
+use super::{
+    Case, CustomsValues, DeclaredFacts, ExpiryLimit, Exporter, Licence, MandateHistory,
+    OverrideProposal, RetryWait, Trip, VehicleSummary,
+};
+use crate::cases::blocker::ExportBlocker;
+use crate::cases::compliance::ComplianceStatus;
+use crate::cases::correction::{Correction, PastSubmission};
+use crate::cases::earlier_evidence::EarlierEvidence;
+use crate::cases::exit::VehicleExit;
+use crate::cases::ground::Ground;
+use crate::cases::journal::JournalEntry;
+use crate::cases::own_records::ObsoleteScan;
+use crate::cases::sources::{ExportStep, Provenance};
+use crate::cases::{Decision, Document, State};
+
+/// The stored record. It borrows from the case while that is written, so that no write copies a
+/// case. The fields stay in this order, because the dictionary for their compression has it.
+#[derive(Serialize, Deserialize)]
+pub(super) struct StoredCase<'a> {
+    id: Uuid,
+    vin: Vin,
+    destination: Country,
+    #[serde(default, skip_serializing_if = "str::is_empty")]
+    reference: Cow<'a, str>,
+    exporter: Cow<'a, Exporter>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    agent: Option<Cow<'a, str>>,
+    #[serde(default, skip_serializing_if = "MandateHistory::is_empty")]
+    mandate_history: Cow<'a, MandateHistory>,
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    waiting_mandates: Cow<'a, [Document]>,
+    #[serde(rename = "standing")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    compliance: Option<Cow<'a, ComplianceStatus>>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    admitted_bars: Cow<'a, DeclaredFacts>,
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    obsolete_scans: Cow<'a, [ObsoleteScan]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    provenance: Option<Cow<'a, Provenance>>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    by_authority: Cow<'a, BTreeSet<ExportStep>>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_attested_arrival: bool,
+    trip: Cow<'a, Trip>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    exporters_customs_values: Option<Cow<'a, CustomsValues>>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_unjudged_trip: bool,
+    declared: Cow<'a, DeclaredFacts>,
+    state: State,
+    documents: Cow<'a, [Document]>,
+    round: u32,
+    steps: Cow<'a, [JournalEntry]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    decision: Option<Cow<'a, Decision>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    batch: Option<Uuid>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    licence: Option<Cow<'a, Licence>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    certificate: Option<Uuid>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    certificate_until: Option<OffsetDateTime>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    certificate_limit: Option<ExpiryLimit>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reserved_until: Option<OffsetDateTime>,
+    #[serde(rename = "consumed")]
+    is_certificate_used: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    exit: Option<Cow<'a, VehicleExit>>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_exit_reported_afterwards: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_sale_cancelled: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    deregister_by: Option<Date>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    deregistered: Option<Date>,
+    #[serde(default, skip_serializing_if = "str::is_empty")]
+    deregistration_document: Cow<'a, str>,
+    #[serde(rename = "parked")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    retry_wait: Option<Cow<'a, RetryWait>>,
+    #[serde(rename = "overridden")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    override_proposal: Option<Cow<'a, OverrideProposal>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    suspended_because: Option<Cow<'a, str>>,
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    grounds: Cow<'a, [Ground]>,
+    #[serde(default)]
+    barred: bool,
+    #[serde(rename = "holds")]
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    blockers: Cow<'a, [ExportBlocker]>,
+    #[serde(rename = "late_holds")]
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    late_blockers: Cow<'a, [ExportBlocker]>,
+    #[serde(rename = "cleared_holds")]
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    waived_blockers: Cow<'a, BTreeSet<String>>,
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    corrections: Cow<'a, [Correction]>,
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    past_submissions: Cow<'a, [PastSubmission]>,
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    former_vins: Cow<'a, [Vin]>,
+    #[serde(default, skip_serializing_if = "EarlierEvidence::is_empty")]
+    earlier_evidence: Cow<'a, EarlierEvidence>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    low_mileages: Cow<'a, BTreeSet<u32>>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_new_meter: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_self_settled: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    accepted_change: Option<Cow<'a, str>>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    settled_questions: Cow<'a, BTreeSet<String>>,
+    #[serde(default, skip_serializing_if = "str::is_empty")]
+    inspection_to_confirm: Cow<'a, str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    remind_at: Option<OffsetDateTime>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    submitted_at: Option<OffsetDateTime>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    submitted_on: Option<Date>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    applied_on: Option<Date>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    certified_at: Option<OffsetDateTime>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    vehicle: Option<Cow<'a, VehicleSummary>>,
+    version: u64,
+    #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
+    offices: Cow<'a, [Tenant]>,
+    created_at: OffsetDateTime,
+    updated_at: OffsetDateTime,
+}
+
+impl Serialize for Case {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        StoredCase::from(self).serialize(serializer)
+    }
+}
+
+impl Case {
+    /// The case without its documents, its decision and its journal, which are stored apart.
+    pub fn to_stored_body(&self) -> impl Serialize {
+        StoredCase {
+            documents: Cow::default(),
+            decision: None,
+            steps: Cow::default(),
+            ..self.into()
+        }
+    }
+}
+
+impl<'a> From<&'a Case> for StoredCase<'a> {
+    fn from(case: &'a Case) -> Self {
+        Self {
+            id: case.id,
+            vin: case.vin,
+            destination: case.destination,
+            reference: Cow::Borrowed(&case.reference),
+            exporter: Cow::Borrowed(&case.exporter),
+            agent: case.agent.as_deref().map(Cow::Borrowed),
+            mandate_history: Cow::Borrowed(&case.mandate_history),
+            waiting_mandates: Cow::Borrowed(&case.waiting_mandates),
+            compliance: case.compliance.as_ref().map(Cow::Borrowed),
+            admitted_bars: Cow::Borrowed(&case.admitted_bars),
+            obsolete_scans: Cow::Borrowed(&case.obsolete_scans),
+            provenance: case.provenance.as_ref().map(Cow::Borrowed),
+            by_authority: Cow::Borrowed(&case.by_authority),
+            has_attested_arrival: case.has_attested_arrival,
+            trip: Cow::Borrowed(&case.trip),
+            exporters_customs_values: case.exporters_customs_values.as_ref().map(Cow::Borrowed),
+            has_unjudged_trip: case.has_unjudged_trip,
+            declared: Cow::Borrowed(&case.declared),
+            state: case.state,
+            documents: Cow::Borrowed(&case.documents),
+            round: case.round,
+            steps: Cow::Borrowed(&case.steps),
+            decision: case.decision.as_ref().map(Cow::Borrowed),
+            batch: case.batch,
+            licence: case.licence.as_ref().map(Cow::Borrowed),
+            certificate: case.certificate,
+            certificate_until: case.certificate_until,
+            certificate_limit: case.certificate_limit,
+            reserved_until: case.reserved_until,
+            is_certificate_used: case.is_certificate_used,
+            exit: case.exit.as_ref().map(Cow::Borrowed),
+            is_exit_reported_afterwards: case.is_exit_reported_afterwards,
+            is_sale_cancelled: case.is_sale_cancelled,
+            deregister_by: case.deregister_by,
+            deregistered: case.deregistered,
+            deregistration_document: Cow::Borrowed(&case.deregistration_document),
+            retry_wait: case.retry_wait.as_ref().map(Cow::Borrowed),
+            override_proposal: case.override_proposal.as_ref().map(Cow::Borrowed),
+            suspended_because: case.suspended_because.as_deref().map(Cow::Borrowed),
+            grounds: Cow::Borrowed(&case.grounds),
+            barred: case.barred,
+            blockers: Cow::Borrowed(&case.blockers),
+            late_blockers: Cow::Borrowed(&case.late_blockers),
+            waived_blockers: Cow::Borrowed(&case.waived_blockers),
+            corrections: Cow::Borrowed(&case.corrections),
+            past_submissions: Cow::Borrowed(&case.past_submissions),
+            former_vins: Cow::Borrowed(&case.former_vins),
+            earlier_evidence: Cow::Borrowed(&case.earlier_evidence),
+            low_mileages: Cow::Borrowed(&case.low_mileages),
+            has_new_meter: case.has_new_meter,
+            is_self_settled: case.is_self_settled,
+            accepted_change: case.accepted_change.as_deref().map(Cow::Borrowed),
+            settled_questions: Cow::Borrowed(&case.settled_questions),
+            inspection_to_confirm: Cow::Borrowed(&case.inspection_to_confirm),
+            remind_at: case.remind_at,
+            submitted_at: case.submitted_at,
+            submitted_on: case.submitted_on,
+            applied_on: case.applied_on,
+            certified_at: case.certified_at,
+            vehicle: case.vehicle.as_ref().map(Cow::Borrowed),
+            version: case.version,
+            offices: Cow::Borrowed(&case.offices),
+            created_at: case.created_at,
+            updated_at: case.updated_at,
+        }
+    }
+}
+
+impl From<StoredCase<'_>> for Case {
+    fn from(stored: StoredCase<'_>) -> Self {
+        Self {
+            id: stored.id,
+            vin: stored.vin,
+            destination: stored.destination,
+            reference: stored.reference.into_owned(),
+            exporter: stored.exporter.into_owned(),
+            agent: stored.agent.map(Cow::into_owned),
+            mandate_history: stored.mandate_history.into_owned(),
+            waiting_mandates: stored.waiting_mandates.into_owned(),
+            compliance: stored.compliance.map(Cow::into_owned),
+            admitted_bars: stored.admitted_bars.into_owned(),
+            obsolete_scans: stored.obsolete_scans.into_owned(),
+            provenance: stored.provenance.map(Cow::into_owned),
+            by_authority: stored.by_authority.into_owned(),
+            has_attested_arrival: stored.has_attested_arrival,
+            trip: stored.trip.into_owned(),
+            exporters_customs_values: stored.exporters_customs_values.map(Cow::into_owned),
+            has_unjudged_trip: stored.has_unjudged_trip,
+            declared: stored.declared.into_owned(),
+            state: stored.state,
+            documents: stored.documents.into_owned(),
+            round: stored.round,
+            steps: stored.steps.into_owned(),
+            decision: stored.decision.map(Cow::into_owned),
+            batch: stored.batch,
+            licence: stored.licence.map(Cow::into_owned),
+            certificate: stored.certificate,
+            certificate_until: stored.certificate_until,
+            certificate_limit: stored.certificate_limit,
+            reserved_until: stored.reserved_until,
+            is_certificate_used: stored.is_certificate_used,
+            exit: stored.exit.map(Cow::into_owned),
+            is_exit_reported_afterwards: stored.is_exit_reported_afterwards,
+            is_sale_cancelled: stored.is_sale_cancelled,
+            deregister_by: stored.deregister_by,
+            deregistered: stored.deregistered,
+            deregistration_document: stored.deregistration_document.into_owned(),
+            retry_wait: stored.retry_wait.map(Cow::into_owned),
+            override_proposal: stored.override_proposal.map(Cow::into_owned),
+            suspended_because: stored.suspended_because.map(Cow::into_owned),
+            grounds: stored.grounds.into_owned(),
+            barred: stored.barred,
+            blockers: stored.blockers.into_owned(),
+            late_blockers: stored.late_blockers.into_owned(),
+            waived_blockers: stored.waived_blockers.into_owned(),
+            corrections: stored.corrections.into_owned(),
+            past_submissions: stored.past_submissions.into_owned(),
+            former_vins: stored.former_vins.into_owned(),
+            earlier_evidence: stored.earlier_evidence.into_owned(),
+            low_mileages: stored.low_mileages.into_owned(),
+            has_new_meter: stored.has_new_meter,
+            is_self_settled: stored.is_self_settled,
+            accepted_change: stored.accepted_change.map(Cow::into_owned),
+            settled_questions: stored.settled_questions.into_owned(),
+            inspection_to_confirm: stored.inspection_to_confirm.into_owned(),
+            remind_at: stored.remind_at,
+            submitted_at: stored.submitted_at,
+            submitted_on: stored.submitted_on,
+            applied_on: stored.applied_on,
+            certified_at: stored.certified_at,
+            vehicle: stored.vehicle.map(Cow::into_owned),
+            version: stored.version,
+            offices: stored.offices.into_owned(),
+            created_at: stored.created_at,
+            updated_at: stored.updated_at,
+        }
+    }
+}
