@@ -286,8 +286,8 @@ impl Worker {
         let time = self.case_store.guard_time(self.clock.now()).await?;
 
         match case.state {
-            State::Reserved | State::Exited if case.is_certificate_used => {
-                if time.is_in_jump(case.remind_at) {
+            State::Reserved | State::Exited if case.way_out.is_certificate_used() => {
+                if time.is_in_jump(case.way_out.remind_at()) {
                     return Ok(TimerOutcome::Held);
                 }
                 self.remind_of_deregistration(claim, case).await?;
@@ -317,7 +317,8 @@ impl Worker {
 
     /// Reminds the exporter that the deregistration is due, or overdue.
     async fn remind_of_deregistration(&self, claim: &CaseClaim, case: &Case) -> Result<(), Error> {
-        let (Some(deadline), None) = (case.deregister_by, case.deregistered) else {
+        let (Some(deadline), None) = (case.way_out.deregister_by(), case.way_out.deregistered())
+        else {
             return Ok(());
         };
         let (kind, sentence) = describe_reminder(deadline, self.clock.today_in_china());
@@ -325,7 +326,7 @@ impl Worker {
         let next = next_reminder_time(deadline, &self.config.deregistration_reminder_days, now);
 
         let change = |case: &mut Case| {
-            case.remind_at = next;
+            case.schedule_reminder(next);
             Ok(AuditEvent::with_reason(kind, &sentence))
         };
         self.change_case(claim, case, &change).await
@@ -398,7 +399,7 @@ fn expire_reservation_or_certificate(
     issued: &mut IssuedCertificate,
     case: &mut Case,
 ) -> Result<AuditEvent, Error> {
-    let reserved = case.state == State::Reserved && !case.is_certificate_used;
+    let reserved = case.state == State::Reserved && !case.way_out.is_certificate_used();
     let expired = issued.state == CertificateState::Expired;
     // `issued.state` is already as of now, so a live certificate of a reserved case means that the reservation has run out.
     let has_ended = expired || reserved && issued.state == CertificateState::Live;

@@ -118,7 +118,7 @@ pub(crate) fn encode_link(link: BuyerLink, now: OffsetDateTime) -> pb::BuyerLink
 impl From<BuyerView> for pb::BuyerView {
     fn from(view: BuyerView) -> Self {
         let case = view.case;
-        let exit = case.exit.as_ref();
+        let exit = case.way_out.exit();
         let odometer_history = encode_odometer_history(view.disclosure.readings, &view.gathered);
         let vehicle = view.gathered.vehicle.unwrap_or_default();
         let certificate = view.certificate.map_or_default(pb::Certificate::from);
@@ -155,7 +155,7 @@ impl From<BuyerView> for pb::BuyerView {
             planned_arrival: encode_partial_date(case.trip.arrival),
             exited: encode_day(exit.map(|exit| exit.date)),
             exit_port: text_or_empty(exit.map(|exit| &exit.port)),
-            exit_reported_afterwards: case.is_exit_reported_afterwards,
+            exit_reported_afterwards: case.way_out.is_exit_reported_afterwards(),
             exit_recorded_by_authority: case.by_authority.contains(&ExportStep::Exit),
             inspection: view.gathered.inspection.map(encode_inspection),
             odometer_history,

@@ -134,8 +134,8 @@ impl IssuedCertificate {
             .and_then(|current| current.departure)
             .map(PartialDate::first);
         let departure = case
-            .exit
-            .as_ref()
+            .way_out
+            .exit()
             .map(|exit| exit.date)
             .or(used_on.max(planned));
         let misses_last_day = earlier_last_day
@@ -161,7 +161,7 @@ impl IssuedCertificate {
         Caveats {
             is_reserved_for_other_declaration,
             is_banned_after_use: used_on.is_some()
-                && case.exit.is_none()
+                && case.way_out.exit().is_none()
                 && case.barred
                 && case.suspended_because.is_some(),
             difference: self.border.open_difference(&car),

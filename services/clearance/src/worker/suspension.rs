@@ -38,8 +38,8 @@ impl Worker {
         };
 
         let exit_day = case
-            .exit
-            .as_ref()
+            .way_out
+            .exit()
             .map_or_else(|| day_in_china(used_at), |exit| exit.date);
         let too_early = (day < exit_day).then_some(Ground::DeregisteredBeforeExit {
             deregistered: day,
@@ -120,7 +120,7 @@ impl Worker {
                 "gone: {}",
                 case.suspended_because.as_deref().unwrap_or_default()
             );
-            let kind = if case.is_certificate_used {
+            let kind = if case.way_out.is_certificate_used() {
                 approval.ensure_covers(case)?;
                 case.clear_change_after_decision();
                 "EVIDENCE_CLEARED_AFTER_USE"

@@ -2,7 +2,6 @@
 
 mod agents;
 mod customs_values;
-mod deregistration;
 mod disputes;
 mod expiry;
 mod invalid_decision;
@@ -10,6 +9,7 @@ mod steps;
 mod stored;
 mod taking_back;
 mod vehicle_summary;
+mod way_out;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +26,6 @@ use super::correction::{Correction, PastSubmission};
 use super::decision::{Decision, DecisionOutcome};
 use super::document::{Document, DocumentKind};
 use super::earlier_evidence::EarlierEvidence;
-use super::exit::VehicleExit;
 use super::ground::Ground;
 use super::journal::JournalEntry;
 use super::own_records::ObsoleteScan;
@@ -37,6 +36,7 @@ pub use agents::{MandateHistory, MandateState};
 pub use expiry::ExpiryLimit;
 pub use steps::PermissionObstacle;
 pub use vehicle_summary::VehicleSummary;
+pub use way_out::WayOut;
 
 /// Facts declared by the exporter, by name.
 pub type DeclaredFacts = BTreeMap<String, Value>;
@@ -219,22 +219,10 @@ pub struct Case {
     pub certificate_until: Option<OffsetDateTime>,
     /// Limit that sets the certificate's last day; `None` for certificates issued before this field existed.
     pub certificate_limit: Option<ExpiryLimit>,
-    /// Time when the customs reservation expires.
-    pub reserved_until: Option<OffsetDateTime>,
-    /// True if the certificate was used.
-    pub is_certificate_used: bool,
-    /// The exit.
-    pub exit: Option<VehicleExit>,
-    /// True if the exit was entered only after the certificate had expired.
-    pub is_exit_reported_afterwards: bool,
+    /// How far the car has come, from the reservation of its certificate to its deregistration.
+    pub way_out: WayOut,
     /// True if the exporter cancelled the sale, or moved the car to another. The case is then closed.
     pub is_sale_cancelled: bool,
-    /// Last day for the deregistration.
-    pub deregister_by: Option<Date>,
-    /// Day of the deregistration.
-    pub deregistered: Option<Date>,
-    /// Number of the deregistration document; empty if it is not known.
-    pub deregistration_document: String,
     /// Why the case waits, if it does.
     pub retry_wait: Option<RetryWait>,
     /// The last override.
@@ -271,8 +259,6 @@ pub struct Case {
     pub settled_questions: BTreeSet<String>,
     /// Id of the certificate's inspection while its body is asked to confirm values; empty otherwise.
     pub inspection_to_confirm: String,
-    /// When the exporter is next reminded of the deregistration.
-    pub remind_at: Option<OffsetDateTime>,
     /// Time of the first submission.
     pub submitted_at: Option<OffsetDateTime>,
     /// Date of the last submission in China. Serves as the application date if none was planned.
@@ -333,14 +319,8 @@ impl Case {
             certificate: None,
             certificate_until: None,
             certificate_limit: None,
-            reserved_until: None,
-            is_certificate_used: false,
-            exit: None,
-            is_exit_reported_afterwards: false,
+            way_out: WayOut::default(),
             is_sale_cancelled: false,
-            deregister_by: None,
-            deregistered: None,
-            deregistration_document: String::new(),
             retry_wait: None,
             override_proposal: None,
             suspended_because: None,
@@ -359,7 +339,6 @@ impl Case {
             accepted_change: None,
             settled_questions: BTreeSet::new(),
             inspection_to_confirm: String::new(),
-            remind_at: None,
             submitted_at: None,
             submitted_on: None,
             applied_on: None,
@@ -381,7 +360,7 @@ impl Case {
             self.retry_wait = None;
         }
         if self.state != State::Reserved {
-            self.reserved_until = None;
+            self.way_out.end_reservation();
         }
         if !self.is_certified() {
             self.inspection_to_confirm.clear();
@@ -426,18 +405,23 @@ impl Case {
                 self.round += 1;
             }
             Event::Invalidate => self.certificate = None,
-            Event::Consume => self.is_certificate_used = true,
-            Event::UndoUse => self.clear_deregistration_deadline(),
+            Event::Consume => self.way_out.use_certificate(),
+            Event::UndoUse => self.way_out.undo_use(),
             _ => {}
         }
         Ok(())
     }
 
+    /// Fails if the state chart does not allow the event now.
+    pub fn ensure_allows(&self, event: Event) -> Result<(), IllegalTransition> {
+        state_chart::next_state(self.state, self.history(), event).map(drop)
+    }
+
     /// Whether the certificate was used and whether the exit is recorded. The state chart needs both besides the state.
     pub fn history(&self) -> CaseHistory {
         CaseHistory {
-            used: self.is_certificate_used,
-            left: self.exit.is_some(),
+            used: self.way_out.is_certificate_used(),
+            left: self.way_out.exit().is_some(),
         }
     }
 
@@ -471,8 +455,8 @@ impl Case {
             }
             State::Parked => retry,
             State::Certified => self.certificate_until,
-            State::Reserved if !self.is_certificate_used => self.reserved_until,
-            State::Reserved | State::Exited => self.remind_at,
+            State::Reserved if !self.way_out.is_certificate_used() => self.way_out.reserved_until(),
+            State::Reserved | State::Exited => self.way_out.remind_at(),
             _ => None,
         }
     }
@@ -530,7 +514,7 @@ impl Case {
 
     /// True if the exporter can still change documents and facts, and submit the case.
     pub fn can_be_submitted(&self) -> bool {
-        state_chart::next_state(self.state, self.history(), Event::Submit).is_ok()
+        self.ensure_allows(Event::Submit).is_ok()
     }
 
     /// Id of the inspection on which the decision rests.

@@ -150,6 +150,7 @@ fn list_conditions(reasons: &[Reason]) -> impl Iterator<Item = &RuleReason> {
 impl Case {
     /// True from the licence until the certificate is used. Such a case keeps its trip, whatever its contract plans.
     pub fn awaits_exit_under_licence(&self) -> bool {
-        (self.state == State::Licensed || self.is_certified()) && !self.is_certificate_used
+        (self.state == State::Licensed || self.is_certified())
+            && !self.way_out.is_certificate_used()
     }
 }

@@ -243,7 +243,7 @@ fn find_missed_shipping_day(case: &Case, result: &DecisionResult, day: Date) -> 
     let last_day = result.ship_by?;
     let decided_last_day = case.decision.as_ref()?.ship_by;
 
-    let awaits_shipping = case.is_certified() && !case.is_certificate_used;
+    let awaits_shipping = case.is_certified() && !case.way_out.is_certificate_used();
     let has_moved = decided_last_day.is_none_or(|decided| last_day < decided);
     (awaits_shipping && has_moved && last_day < day)
         .then(|| Objection::new(Weight::Ban, Ground::MissedLastDay { last_day }))
@@ -280,7 +280,7 @@ fn find_removed_theft(case: &Case, objections: &[Objection]) -> Option<Objection
         .iter()
         .any(|objection| objection.to_ground().is_theft());
 
-    let awaits_export = case.is_certified() && !case.is_certificate_used;
+    let awaits_export = case.is_certified() && !case.way_out.is_certificate_used();
     (awaits_export && !is_marked && (was_marked || case.grounds.contains(&question)))
         .then(|| Objection::new(Weight::Authority, question))
 }

@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use super::certificate::{CertificateRefusal, CertificateState, Reservation};
 use crate::cases::judgement::{Approval, StaleJudgement};
-use crate::cases::{Case, Event, IllegalTransition, State};
+use crate::cases::{Case, Event, IllegalTransition};
 
 /// Why an approved step cannot be taken.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -45,14 +45,7 @@ pub fn reserve(
     let until = reservation.until;
     *certificate = certificate.reserve(reservation)?;
     approval.ok_or(StaleJudgement)?.ensure_covers(case)?;
-
-    // An expired reservation is released first, because the state chart has only one way to RESERVED.
-    if case.state == State::Reserved {
-        case.apply_event(Event::Release)?;
-    }
-    case.apply_event(Event::Reserve)?;
-    case.reserved_until = Some(until);
-    Ok(())
+    Ok(case.reserve_certificate(until)?)
 }
 
 /// Uses a reserved certificate. `reminder_days` are counted back from the deadline for the deregistration.

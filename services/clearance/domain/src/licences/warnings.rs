@@ -118,8 +118,8 @@ impl<'a> OfficialNumbers<'a> {
         let licence = case.licence.as_ref().filter(|licence| !licence.simulated);
         Self {
             licence: licence.map_or("", |licence| &licence.number),
-            declaration: case.exit.as_ref().map_or("", |exit| &exit.declaration),
-            deregistration: &case.deregistration_document,
+            declaration: case.way_out.exit().map_or("", |exit| &exit.declaration),
+            deregistration: case.way_out.deregistration_document(),
         }
     }
 

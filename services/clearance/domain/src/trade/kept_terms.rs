@@ -143,7 +143,7 @@ pub struct KeptTerms {
 impl KeptTerms {
     /// These terms as far as they still hold, since a licence and an exit can be taken back.
     pub fn for_case(mut self, case: &Case) -> Option<Self> {
-        self.has_left &= case.is_certificate_used;
+        self.has_left &= case.way_out.is_certificate_used();
         self.is_licensed_by_authority = case.by_authority.contains(&ExportStep::Licence);
         self.is_licensed = case.licence.is_some();
 
@@ -347,7 +347,7 @@ impl TradeData {
             is_licensed: case.licence.is_some(),
             licensed,
             latest,
-            has_left: case.is_certificate_used,
+            has_left: case.way_out.is_certificate_used(),
         }
     }
 

@@ -133,8 +133,8 @@ impl CaseVersion<'_> {
             .and_then(|saved| saved.declaration.as_deref());
         let of_exit = self
             .case
-            .exit
-            .as_ref()
+            .way_out
+            .exit()
             .map(|exit| exit.declaration.as_str());
         event.payload["vin"] = self.case.vin.as_str().into();
         if let Some(declaration) = of_certificate.or(of_exit) {

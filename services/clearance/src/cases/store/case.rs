@@ -212,7 +212,7 @@ impl TrackedCase {
             state: case.state,
             due: case.next_processing_time(),
             exporter: case.exporter.code.clone(),
-            deregister_by: case.deregister_by,
+            deregister_by: case.way_out.deregister_by(),
             inspection_to_confirm: case.inspection_to_confirm.clone(),
             is_watched: NearlyNewCar::from_case(&case).is_some(),
             mandate_revision: case.mandate_history.revision,
@@ -251,7 +251,7 @@ impl TrackedCase {
     pub(super) fn indexed_columns_changed(&self) -> bool {
         self.stored.exporter != self.case.exporter.code
             || self.stored.state.is_open() != self.case.state.is_open()
-            || self.stored.deregister_by != self.case.deregister_by
+            || self.stored.deregister_by != self.case.way_out.deregister_by()
     }
 
     /// True if the rules that refuse the case have changed.

@@ -339,9 +339,11 @@ async fn update_case_rows(tx: &mut Tx, writes: &mut [CaseWrite<'_>]) -> Result<u
                 Column::Int(cases().map(Case::days_since_first_registration).collect()),
                 Column::Int(cases().map(seconds_to_certificate).collect()),
                 nullable_text(
-                    cases().map(|case| case.exit.as_ref().map(|exit| exit.date.to_string())),
+                    cases().map(|case| case.way_out.exit().map(|exit| exit.date.to_string())),
                 ),
-                nullable_text(cases().map(|case| case.deregistered.map(|day| day.to_string()))),
+                nullable_text(
+                    cases().map(|case| case.way_out.deregistered().map(|day| day.to_string())),
+                ),
                 nullable_text(
                     vehicles().map(|vehicle| vehicle.map(|vehicle| vehicle.brand.clone())),
                 ),
@@ -356,7 +358,7 @@ async fn update_case_rows(tx: &mut Tx, writes: &mut [CaseWrite<'_>]) -> Result<u
                     Column::text(cases().map(|case| case.exporter.code.as_str())),
                     Column::Bool(cases().map(|case| case.state.is_open()).collect()),
                     nullable_text(
-                        cases().map(|case| case.deregister_by.map(|day| day.to_string())),
+                        cases().map(|case| case.way_out.deregister_by().map(|day| day.to_string())),
                     ),
                 ]);
             }

@@ -97,12 +97,12 @@ pub(crate) fn encode_case(case: Case) -> pb::Case {
         batch_id: text_or_empty(case.batch),
         licence_number: case.licence.map_or_default(|licence| licence.number),
         certificate_id: text_or_empty(case.certificate),
-        certificate_used: case.is_certificate_used,
+        certificate_used: case.way_out.is_certificate_used(),
         warnings: Vec::new(),
-        exit_reported_afterwards: case.is_exit_reported_afterwards,
-        exited: encode_day(case.exit.map(|exit| exit.date)),
-        deregister_by: encode_day(case.deregister_by),
-        deregistered: encode_day(case.deregistered),
+        exit_reported_afterwards: case.way_out.is_exit_reported_afterwards(),
+        exited: encode_day(case.way_out.exit().map(|exit| exit.date)),
+        deregister_by: encode_day(case.way_out.deregister_by()),
+        deregistered: encode_day(case.way_out.deregistered()),
         retry_time: case
             .retry_wait
             .as_ref()

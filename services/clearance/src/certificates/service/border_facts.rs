@@ -180,7 +180,9 @@ impl Certificates {
             CertificateState::Expired => Verdict::Expired,
         };
         let progress = match issued.state {
-            CertificateState::Used { .. } if car.case.exit.is_some() => Progress::OnItsWay,
+            CertificateState::Used { .. } if car.case.way_out.exit().is_some() => {
+                Progress::OnItsWay
+            }
             CertificateState::Used { .. } => Progress::AwaitsExit,
             _ if is_own_reservation => Progress::OwnReservation,
             _ => Progress::NotCleared,

@@ -127,7 +127,7 @@ impl Certificates {
                     .case_store
                     .find_cases_without_documents(&caller.tenant, &[issued.case])
                     .await?;
-                cases.iter().any(|case| case.exit.is_none())
+                cases.iter().any(|case| case.way_out.exit().is_none())
             }
             CertificateState::Suspended { .. } => true,
             ref state => state.is_usable(),

@@ -85,7 +85,7 @@ impl Certificates {
         for case in cases {
             if let Some(batch) = case
                 .batch
-                .filter(|_| case.is_certified() && !case.is_certificate_used)
+                .filter(|_| case.is_certified() && !case.way_out.is_certificate_used())
             {
                 by_batch.entry(batch).or_default().push(case.id);
             }

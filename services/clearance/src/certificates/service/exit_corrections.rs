@@ -35,7 +35,7 @@ impl Certificates {
         );
 
         let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-            let recorded = case.exit.clone().ok_or(Error::NoRecordedExit)?;
+            let recorded = case.way_out.exit().cloned().ok_or(Error::NoRecordedExit)?;
             if case.may_have_left_by_authority() {
                 self.ensure_recording_authority(caller, case)?;
             }
@@ -52,11 +52,10 @@ impl Certificates {
 
             if corrected.date != recorded.date {
                 self.check_corrected_day(case, issued.as_deref(), corrected.date)?;
-                let reminder_days = &self.config.deregistration_reminder_days;
-                case.set_deregistration_deadline(corrected.date, reminder_days, context.at);
 
                 // The use of an expired certificate was dated from the exit.
-                if let Some(issued) = issued.filter(|_| case.is_exit_reported_afterwards) {
+                if let Some(issued) = issued.filter(|_| case.way_out.is_exit_reported_afterwards())
+                {
                     let cleared_at = issued.estimate_time_of_use(corrected.date, context.at);
                     if let CertificateState::Used { at, .. } = &mut issued.state {
                         *at = cleared_at;
@@ -68,7 +67,8 @@ impl Certificates {
                 "{} {} → {} {}: {}",
                 recorded.date, recorded.port, corrected.date, corrected.port, request.reason
             );
-            case.exit = Some(corrected);
+            let reminder_days = &self.config.deregistration_reminder_days;
+            case.correct_exit(corrected, reminder_days, context.at);
             Ok(AuditEvent::with_reason("EXIT_CORRECTED", &description))
         };
 
@@ -89,7 +89,7 @@ impl Certificates {
             .map(|at| (day_in_china(at), "it was certified"));
         check_event_date(day, certified_on, self.clock.today_in_china())?;
 
-        if case.is_exit_reported_afterwards
+        if case.way_out.is_exit_reported_afterwards()
             && let Some(last_day) = case.certificate_last_day().filter(|last| *last < day)
         {
             return Err(CertificateRefusal::ExitAfterLastDay { last_day }.into());
@@ -98,7 +98,10 @@ impl Certificates {
         let arrived_on = issued
             .and_then(IssuedCertificate::recorded_arrival)
             .map(|arrival| day_in_china(arrival.at));
-        let next_step_on = arrived_on.into_iter().chain(case.deregistered).min();
+        let next_step_on = arrived_on
+            .into_iter()
+            .chain(case.way_out.deregistered())
+            .min();
         if let Some(latest) = next_step_on.filter(|latest| *latest < day) {
             let description =
                 format!("{day} is after {latest}, when the car arrived or was deregistered");
@@ -134,7 +137,7 @@ impl Certificates {
             .certificate
             .ok_or(Error::NoRecordedExit)?;
         let check = |case: &Case| {
-            case.exit.as_ref().ok_or(Error::NoRecordedExit)?;
+            case.way_out.exit().ok_or(Error::NoRecordedExit)?;
             if case.may_have_left_by_authority() {
                 self.ensure_recording_authority(caller, case)?;
             }

@@ -143,7 +143,7 @@ impl Certificates {
             ensure_visible(caller, case)?;
             ensure_exporter_of_record(caller, &case.exporter.code)?;
             case.deregister(date)?;
-            document.clone_into(&mut case.deregistration_document);
+            case.record_deregistration_document(document);
 
             let certificate_state = issued.map(|issued| &issued.state);
             if let Some(problem) =
@@ -154,7 +154,7 @@ impl Certificates {
                 });
             }
 
-            let exit_day = case.exit.as_ref().map(|exit| (exit.date, "the car left"));
+            let exit_day = case.way_out.exit().map(|exit| (exit.date, "the car left"));
             let use_day = certificate_state
                 .and_then(CertificateState::used_at)
                 .map(|at| (day_in_china(at), "its certificate was used"));
@@ -175,7 +175,7 @@ pub(crate) fn find_doubt_about_exit(
 ) -> Option<Ground> {
     let number = certificate_state
         .mistyped_declaration_number()
-        .filter(|_| case.exit.is_none())?;
+        .filter(|_| case.way_out.exit().is_none())?;
     Some(Ground::ExitInDoubt {
         declaration: number.to_owned(),
     })

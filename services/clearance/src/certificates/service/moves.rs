@@ -130,11 +130,11 @@ impl Mover<'_> {
         case: &mut Case,
         exit: &VehicleExit,
     ) -> Result<AuditEvent, Error> {
-        if !case.is_certificate_used && case.state == State::Reserved {
+        if !case.way_out.is_certificate_used() && case.state == State::Reserved {
             // A reservation is not enough: the certificate must have been used.
             return Err(Error::CertificateNotUsed);
         }
-        case.apply_event(Event::Exit)?;
+        case.ensure_allows(Event::Exit)?;
 
         // The exit may be dated before the certificate's use, because a use that was checked
         // offline is recorded after the car left.
@@ -155,8 +155,7 @@ impl Mover<'_> {
             });
         }
 
-        case.set_deregistration_deadline(exit.date, self.reminder_days, self.at);
-        case.exit = Some(exit.clone());
+        case.record_exit(exit.clone(), self.reminder_days, self.at)?;
         Ok(AuditEvent::with_reason("EXITED", &exit.declaration))
     }
 

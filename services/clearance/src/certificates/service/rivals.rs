@@ -26,8 +26,8 @@ pub(super) fn list_conflicts_within_licence(
 
     let has_rival = !rivals.is_empty() || ![number, ""].contains(&batch.declaration.as_str());
     let cleared = own.iter().filter(|(_, state, _)| state.used_at().is_some());
-    let is_partly_used =
-        own.iter().any(|(case, ..)| case.exit.is_some()) && cleared.count() < batch.lines.len();
+    let is_partly_used = own.iter().any(|(case, ..)| case.way_out.exit().is_some())
+        && cleared.count() < batch.lines.len();
 
     [
         (has_rival, Reason::OtherDeclaration),
@@ -100,7 +100,10 @@ impl Certificates {
                 .case_store
                 .find_cases_without_documents(tenant, &[issued.case])
                 .await?;
-            match cases.first().filter(|case| case.reserved_until.is_some()) {
+            match cases
+                .first()
+                .filter(|case| case.way_out.reserved_until().is_some())
+            {
                 Some(reserved) => self.list_conflicts(tenant, reserved, number).await,
                 None => Ok(Vec::new()),
             }
@@ -111,7 +114,7 @@ impl Certificates {
     /// The doubts about an exit that has just been recorded.
     pub(crate) async fn warn_after_exit(&self, tenant: &Tenant, case: &Case) -> Vec<Reason> {
         let reading = async {
-            match (self.find_batch_of(tenant, case).await?, &case.exit) {
+            match (self.find_batch_of(tenant, case).await?, case.way_out.exit()) {
                 (Some(batch), Some(exit)) => {
                     self.read_conflicts_within_licence(tenant, &batch, &exit.declaration)
                         .await

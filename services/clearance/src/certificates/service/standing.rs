@@ -111,7 +111,7 @@ impl CertifiedCar {
     fn is_in_force(&self, now: OffsetDateTime) -> bool {
         self.case.is_certified()
             && self.case.certificate == Some(self.issued.id)
-            && (self.case.is_certificate_used || now < self.issued.expires_at)
+            && (self.case.way_out.is_certificate_used() || now < self.issued.expires_at)
     }
 
     /// Applies the standing to the copies. Only the worker ends a suspension, because it knows whether evidence was lost.
@@ -353,7 +353,7 @@ pub(crate) fn suspend_certificate(
     at: OffsetDateTime,
 ) -> Result<AuditEvent, Error> {
     standing::suspend(change, &mut issued.state, case, at)?;
-    let kind = if case.is_certificate_used {
+    let kind = if case.way_out.is_certificate_used() {
         "EVIDENCE_CHANGED_AFTER_USE"
     } else {
         "CERTIFICATE_SUSPENDED"

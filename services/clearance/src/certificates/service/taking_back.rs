@@ -123,7 +123,7 @@ impl Certificates {
             let used_on = issued
                 .and_then(|issued| issued.state.used_at())
                 .map(day_in_china);
-            let left_on = case.exit.as_ref().map(|exit| exit.date).or(used_on);
+            let left_on = case.way_out.exit().map(|exit| exit.date).or(used_on);
             case.take_back_deregistration(
                 left_on.unwrap_or_else(|| day_in_china(now)),
                 &reminder_days,
@@ -141,7 +141,7 @@ impl Certificates {
         document: String,
     ) -> Result<(), Error> {
         self.change_deregistered_case(caller, id, move |case, _| {
-            case.deregistration_document.clone_from(&document);
+            case.record_deregistration_document(&document);
             AuditEvent::with_reason("DEREGISTRATION_CORRECTED", &document)
         })
         .await

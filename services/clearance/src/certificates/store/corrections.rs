@@ -83,9 +83,7 @@ impl CertificateStore {
                     .border
                     .ensure_may_change_reservation_or_use(is_authority)?;
                 issued.state.correct_declaration_number(correct_number);
-                if let Some(exit) = &mut tracked.case.exit {
-                    correct_number.clone_into(&mut exit.declaration);
-                }
+                tracked.case.correct_declaration_of_exit(correct_number);
                 let saved = certificates::save_certificate(tx, context, &issued).await?;
 
                 let description = format!("{recorded_number} is {correct_number}: {reason}");

@@ -251,7 +251,7 @@ async fn save_changed_cars(
             Some((
                 case.batch?,
                 car.issued.state.declaration_number()?,
-                case.is_certificate_used,
+                case.way_out.is_certificate_used(),
             ))
         })
         .collect();

@@ -119,7 +119,7 @@ impl Papers {
         let cases: Vec<&Case> = cases
             .iter()
             .copied()
-            .filter(|case| !case.state.is_terminal() && !case.is_certificate_used)
+            .filter(|case| !case.state.is_terminal() && !case.way_out.is_certificate_used())
             // No new signature helps a banned car.
             .filter(|case| !case.barred)
             .filter(|case| caller.can_see_party(&case.exporter.code))

@@ -170,8 +170,8 @@ impl Trade {
         let case = &cars.get_as_exporter(id)?.case;
 
         let (exit, certificate_id) = case
-            .exit
-            .as_ref()
+            .way_out
+            .exit()
             .zip(case.certificate)
             .ok_or(CertificateRefusal::NotUsed)?;
         if exit.declaration == number {
@@ -204,7 +204,7 @@ impl Trade {
             let used = cars.get_as_exporter(id).map(|car| {
                 car.case
                     .certificate
-                    .filter(|_| car.case.is_certificate_used)
+                    .filter(|_| car.case.way_out.is_certificate_used())
             });
             let outcome = match used {
                 Ok(Some(certificate)) => {
@@ -227,7 +227,13 @@ impl Trade {
         document: String,
     ) -> Result<(), Error> {
         let cars = self.read_requested_cars(caller, &[id]).await?;
-        if cars.get_as_exporter(id)?.case.deregistration_document == document {
+        if cars
+            .get_as_exporter(id)?
+            .case
+            .way_out
+            .deregistration_document()
+            == document
+        {
             return Ok(());
         }
         self.certificates
@@ -252,7 +258,7 @@ impl Trade {
         let mut results = Vec::with_capacity(ids.len());
         for id in ids {
             let outcome = match cars.get_as_exporter(id) {
-                Ok(car) if car.case.deregistered.is_none() => Ok(()),
+                Ok(car) if car.case.way_out.deregistered().is_none() => Ok(()),
                 // The worker would copy it from there again.
                 Ok(car) if is_in_registry(&car.case) => Err(Error::invalid_field(
                     "case_ids",

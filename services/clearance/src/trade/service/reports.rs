@@ -222,13 +222,13 @@ impl Trade {
         if exit.port.is_empty() {
             exit.port.clone_from(&case.trip.customs_office);
         }
-        if case.exit.as_ref() == Some(&exit) {
+        if case.way_out.exit() == Some(&exit) {
             return Ok(());
         }
 
         // A certificate past its last day is used together with the exit.
         let has_lapsed = case.lapsed_certificate(self.clock.now()).is_some();
-        if !case.is_certificate_used && !has_lapsed {
+        if !case.way_out.is_certificate_used() && !has_lapsed {
             // A refused report must leave the certificate unused.
             let certified = case.certified_at;
             let first_day = certified.map(|at| (day_in_china(at), "it was certified"));
@@ -314,8 +314,8 @@ impl Trade {
 
         // A deregistration that came from the registry has no number.
         let is_recorded = |case: &Case| {
-            case.deregistered == Some(date)
-                && ["", document.as_str()].contains(&case.deregistration_document.as_str())
+            case.way_out.deregistered() == Some(date)
+                && ["", document.as_str()].contains(&case.way_out.deregistration_document())
         };
 
         let mut results = Vec::with_capacity(ids.len());

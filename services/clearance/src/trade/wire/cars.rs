@@ -198,10 +198,10 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
             .into_iter()
             .map(encode_price_change)
             .collect(),
-        declaration_number: text_or_empty(case.exit.as_ref().map(|exit| &exit.declaration)),
-        exited: encode_day(case.exit.as_ref().map(|exit| exit.date)),
-        deregistered: encode_day(case.deregistered),
-        deregistration_document: case.deregistration_document.clone(),
+        declaration_number: text_or_empty(case.way_out.exit().map(|exit| &exit.declaration)),
+        exited: encode_day(case.way_out.exit().map(|exit| exit.date)),
+        deregistered: encode_day(case.way_out.deregistered()),
+        deregistration_document: case.way_out.deregistration_document().to_owned(),
         model_year: model_year_of(&vehicle),
         brand: vehicle.brand,
         model: vehicle.model,

@@ -164,11 +164,11 @@ impl Hash for ModelState {
             case.state,
             case.round,
             case.certificate,
-            case.is_certificate_used,
+            case.way_out.is_certificate_used(),
         )
             .hash(state);
         (
-            case.reserved_until,
+            case.way_out.reserved_until(),
             case.licence.is_some(),
             case.suspended_because.is_some(),
         )

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use proptest::prelude::*;
 use time::macros::date;
 use tongguan_clearance_domain::cases::case::{Case, Licence, RetryWait};
-use tongguan_clearance_domain::cases::exit::{VehicleExit, deregistration_deadline};
+use tongguan_clearance_domain::cases::exit::VehicleExit;
 use tongguan_clearance_domain::cases::{DecisionOutcome, Event, State};
 use uuid::Uuid;
 
@@ -59,13 +59,8 @@ pub(super) fn find_broken_invariants(case: &Case) -> Vec<&'static str> {
         case.retry_wait.is_none() || is_worker_due(case.state),
     );
     check(
-        "a car that left has a last day for its deregistration, and no other has",
-        (case.exit.is_none() || case.deregister_by.is_some())
-            && (case.is_certificate_used || case.deregister_by.is_none()),
-    );
-    check(
-        "an exit follows a used certificate",
-        case.exit.is_none() || case.is_certificate_used,
+        "a car whose certificate was used has a last day for its deregistration",
+        !case.way_out.is_certificate_used() || case.way_out.deregister_by().is_some(),
     );
     check(
         "a certified case names its certificate",
@@ -84,7 +79,19 @@ fn draft_case() -> Case {
 
 /// Applies an event with the other changes that the service makes along with it.
 fn apply_event(case: &mut Case, event: Event) -> bool {
-    if case.apply_event(event).is_err() {
+    let exit = VehicleExit {
+        date: date!(2026 - 03 - 10),
+        declaration: "D".into(),
+        port: String::new(),
+    };
+    let now = case.updated_at;
+    let applied = match event {
+        Event::Consume => case.record_certificate_use(&[], now),
+        Event::Exit => case.record_exit(exit, &[], now),
+        Event::Deregister => case.deregister(exit.date),
+        _ => case.apply_event(event),
+    };
+    if applied.is_err() {
         return false;
     }
     match event {
@@ -115,15 +122,6 @@ fn apply_event(case: &mut Case, event: Event) -> bool {
             });
         }
         Event::Certified | Event::Amend => case.certificate = Some(Uuid::from_u128(7)),
-        Event::Exit => {
-            let day = date!(2026 - 03 - 10);
-            case.exit = Some(VehicleExit {
-                date: day,
-                declaration: "D".into(),
-                port: String::new(),
-            });
-            case.deregister_by = Some(deregistration_deadline(day));
-        }
         _ => {}
     }
     true

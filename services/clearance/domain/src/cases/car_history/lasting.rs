@@ -63,20 +63,13 @@ impl Case {
             certificate_until: _,
             certificate_limit: _,
             certified_at: _,
-            reserved_until: _,
             // The store itself keeps a car from leaving twice.
             by_authority: _,
-            is_certificate_used: _,
-            exit: _,
-            is_exit_reported_afterwards: _,
+            way_out: _,
             has_attested_arrival: _,
-            deregister_by: _,
-            deregistered: _,
-            deregistration_document: _,
             // The service's own work.
             steps: _,
             retry_wait: _,
-            remind_at: _,
             version: _,
             offices: _,
         } = self;

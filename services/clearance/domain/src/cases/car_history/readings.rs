@@ -296,7 +296,7 @@ impl CarHistory {
         let mut readings = SettledReadings::new(&settled, present, gathered);
 
         // The stated mileage of a car that has left can no longer be corrected at its source.
-        if present.exit.is_some() {
+        if present.way_out.exit().is_some() {
             let stated = present.list_stated_readings(gathered);
             let ids = stated.iter().map(identify_reading);
             readings

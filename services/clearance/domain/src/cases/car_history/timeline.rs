@@ -506,7 +506,7 @@ impl CarHistory {
         let new_meter = self.find_new_meter(present, &readings);
         let to_entry = |entry: CarReading| {
             let is_stated = stated.iter().any(|reading| entry.repeats(reading));
-            let id = if is_stated && present.exit.is_none() || self.is_withheld {
+            let id = if is_stated && present.way_out.exit().is_none() || self.is_withheld {
                 String::new()
             } else {
                 identify_reading(&entry.reading)

@@ -28,19 +28,16 @@ impl Case {
     /// Takes back the use, the exit and the deregistration that the tenant recorded itself, and ends the case. Returns false, and
     /// changes nothing, if the certificate is unused or an authority recorded the use, the exit or the arrival.
     pub fn annul_export(&mut self) -> bool {
-        let has_left = self.is_certificate_used && ANNULLABLE_STATES.contains(&self.state);
+        let has_left =
+            self.way_out.is_certificate_used() && ANNULLABLE_STATES.contains(&self.state);
         if !has_left || self.may_have_left_by_authority() {
             return false;
         }
 
         self.state = State::Invalidated;
         self.certificate = None;
-        self.exit = None;
-        self.is_exit_reported_afterwards = false;
-        self.deregistered = None;
-        self.deregistration_document.clear();
         self.inspection_to_confirm.clear();
-        self.clear_deregistration_deadline();
+        self.way_out.undo_use();
         true
     }
 

@@ -5,6 +5,7 @@ use time::{Date, Duration, OffsetDateTime};
 use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
 
+use super::way_out::RecordedExit;
 use super::{Case, Trip};
 use crate::cases::calendar::end_of_day_in_china;
 use crate::cases::document::{Document, DocumentKind};
@@ -98,7 +99,7 @@ impl Case {
     pub fn lapsed_certificate(&self, now: OffsetDateTime) -> Option<Uuid> {
         let has_expired = self.certificate_until.is_some_and(|until| until <= now);
         let has_lapsed = STATES_OF_LATE_EXIT.contains(&self.state)
-            && !self.is_certificate_used
+            && !self.way_out.is_certificate_used()
             && (has_expired || self.missed_last_day().is_some());
         self.certificate.filter(|_| has_lapsed)
     }
@@ -118,12 +119,12 @@ impl Case {
         }
 
         self.state = State::Exited;
-        self.reserved_until = None;
-        self.is_certificate_used = true;
-        self.is_exit_reported_afterwards = true;
         self.is_sale_cancelled = false;
-        self.set_deregistration_deadline(exit.date, reminder_days, now);
-        self.exit = Some(exit);
+        let recorded = RecordedExit {
+            exit,
+            is_reported_afterwards: true,
+        };
+        self.way_out.record_exit(recorded, reminder_days, now);
     }
 
     /// A new draft for the car of this case, with its facts and documents. It gets neither the days of this case's `trip` nor an

@@ -11,9 +11,10 @@ use time::{Date, OffsetDateTime};
 use tongguan_vocabulary::{Country, Tenant, Vin};
 use uuid::Uuid;
 
+use super::way_out::{Clearance, Deregistration, Progress, RecordedExit};
 use super::{
     Case, CustomsValues, DeclaredFacts, ExpiryLimit, Exporter, Licence, MandateHistory,
-    OverrideProposal, RetryWait, Trip, VehicleSummary,
+    OverrideProposal, RetryWait, Trip, VehicleSummary, WayOut,
 };
 use crate::cases::blocker::ExportBlocker;
 use crate::cases::compliance::ComplianceStatus;
@@ -202,14 +203,14 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             certificate: case.certificate,
             certificate_until: case.certificate_until,
             certificate_limit: case.certificate_limit,
-            reserved_until: case.reserved_until,
-            is_certificate_used: case.is_certificate_used,
-            exit: case.exit.as_ref().map(Cow::Borrowed),
-            is_exit_reported_afterwards: case.is_exit_reported_afterwards,
+            reserved_until: case.way_out.reserved_until(),
+            is_certificate_used: case.way_out.is_certificate_used(),
+            exit: case.way_out.exit().map(Cow::Borrowed),
+            is_exit_reported_afterwards: case.way_out.is_exit_reported_afterwards(),
             is_sale_cancelled: case.is_sale_cancelled,
-            deregister_by: case.deregister_by,
-            deregistered: case.deregistered,
-            deregistration_document: Cow::Borrowed(&case.deregistration_document),
+            deregister_by: case.way_out.deregister_by(),
+            deregistered: case.way_out.deregistered(),
+            deregistration_document: Cow::Borrowed(case.way_out.deregistration_document()),
             retry_wait: case.retry_wait.as_ref().map(Cow::Borrowed),
             override_proposal: case.override_proposal.as_ref().map(Cow::Borrowed),
             suspended_because: case.suspended_because.as_deref().map(Cow::Borrowed),
@@ -228,7 +229,7 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             accepted_change: case.accepted_change.as_deref().map(Cow::Borrowed),
             settled_questions: Cow::Borrowed(&case.settled_questions),
             inspection_to_confirm: Cow::Borrowed(&case.inspection_to_confirm),
-            remind_at: case.remind_at,
+            remind_at: case.way_out.remind_at(),
             submitted_at: case.submitted_at,
             submitted_on: case.submitted_on,
             applied_on: case.applied_on,
@@ -243,7 +244,9 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
 }
 
 impl From<StoredCase<'_>> for Case {
-    fn from(stored: StoredCase<'_>) -> Self {
+    fn from(mut stored: StoredCase<'_>) -> Self {
+        let way_out = stored.take_way_out();
+
         Self {
             id: stored.id,
             vin: stored.vin,
@@ -273,14 +276,8 @@ impl From<StoredCase<'_>> for Case {
             certificate: stored.certificate,
             certificate_until: stored.certificate_until,
             certificate_limit: stored.certificate_limit,
-            reserved_until: stored.reserved_until,
-            is_certificate_used: stored.is_certificate_used,
-            exit: stored.exit.map(Cow::into_owned),
-            is_exit_reported_afterwards: stored.is_exit_reported_afterwards,
+            way_out,
             is_sale_cancelled: stored.is_sale_cancelled,
-            deregister_by: stored.deregister_by,
-            deregistered: stored.deregistered,
-            deregistration_document: stored.deregistration_document.into_owned(),
             retry_wait: stored.retry_wait.map(Cow::into_owned),
             override_proposal: stored.override_proposal.map(Cow::into_owned),
             suspended_because: stored.suspended_because.map(Cow::into_owned),
@@ -299,7 +296,6 @@ impl From<StoredCase<'_>> for Case {
             accepted_change: stored.accepted_change.map(Cow::into_owned),
             settled_questions: stored.settled_questions.into_owned(),
             inspection_to_confirm: stored.inspection_to_confirm.into_owned(),
-            remind_at: stored.remind_at,
             submitted_at: stored.submitted_at,
             submitted_on: stored.submitted_on,
             applied_on: stored.applied_on,
@@ -310,5 +306,95 @@ impl From<StoredCase<'_>> for Case {
             created_at: stored.created_at,
             updated_at: stored.updated_at,
         }
+    }
+}
+
+impl StoredCase<'_> {
+    /// An exit or a deregistration shows that the certificate was used.
+    fn take_way_out(&mut self) -> WayOut {
+        if !self.is_certificate_used && self.exit.is_none() && self.deregistered.is_none() {
+            let reserved = self
+                .reserved_until
+                .map(|until| Progress::Reserved { until });
+            return WayOut(reserved.unwrap_or_default());
+        }
+
+        let exit = self.exit.take().map(|exit| RecordedExit {
+            exit: exit.into_owned(),
+            is_reported_afterwards: self.is_exit_reported_afterwards,
+        });
+        let deregistration = match self.deregistered {
+            Some(day) => Deregistration::Done {
+                day,
+                document: self.deregistration_document.to_string(),
+            },
+            None => Deregistration::Due {
+                remind_at: self.remind_at,
+            },
+        };
+        WayOut(Progress::Cleared(Clearance {
+            exit,
+            deadline: self.deregister_by,
+            deregistration,
+        }))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+    use time::macros::{date, datetime};
+
+    use super::*;
+    use crate::samples::sample_case;
+
+    const DAY: Date = date!(2026 - 03 - 10);
+    const NOON: OffsetDateTime = datetime!(2026-03-10 04:00 UTC);
+
+    /// The record of a draft with these fields added.
+    fn record_with(fields: &[&Value]) -> Value {
+        let mut record = json!(sample_case());
+        for (name, value) in fields.iter().flat_map(|part| part.as_object().unwrap()) {
+            record[name] = value.clone();
+        }
+        record
+    }
+
+    fn read_case(fields: &[&Value]) -> Case {
+        serde_json::from_value(record_with(fields)).unwrap()
+    }
+
+    fn assert_is_written_as_read(fields: &[&Value]) {
+        assert_eq!(json!(read_case(fields)), record_with(fields));
+    }
+
+    fn exit() -> Value {
+        json!({ "exit": { "date": DAY, "declaration": "D-1", "port": "Khorgos" } })
+    }
+
+    #[test]
+    fn each_stage_of_the_way_out_is_written_as_it_was_read() {
+        let reserved = json!({ "reserved_until": NOON });
+        let used = json!({ "consumed": true });
+        let due = json!({ "deregister_by": DAY, "remind_at": NOON });
+        let late = json!({ "is_exit_reported_afterwards": true });
+        let done =
+            json!({ "deregister_by": DAY, "deregistered": DAY, "deregistration_document": "Z-1" });
+
+        assert_is_written_as_read(&[&reserved]);
+        assert_is_written_as_read(&[&used]);
+        assert_is_written_as_read(&[&used, &due]);
+        assert_is_written_as_read(&[&used, &due, &exit()]);
+        assert_is_written_as_read(&[&used, &done]);
+        assert_is_written_as_read(&[&used, &done, &exit(), &late]);
+    }
+
+    #[test]
+    fn exit_without_a_use_counts_as_used() {
+        let case = read_case(&[&exit(), &json!({ "reserved_until": NOON })]);
+
+        assert!(case.way_out.is_certificate_used());
+        assert_eq!(case.way_out.exit().map(|exit| exit.date), Some(DAY));
+        assert_eq!(case.way_out.reserved_until(), None);
     }
 }

@@ -22,11 +22,9 @@ impl Case {
     /// Makes a case whose certificate was used wait for its exit again.
     pub fn take_back_exit(&mut self) {
         self.state = State::Certified;
-        self.exit = None;
-        self.is_exit_reported_afterwards = false;
         self.by_authority.remove(&ExportStep::CustomsUse);
         self.by_authority.remove(&ExportStep::Exit);
-        self.clear_deregistration_deadline();
+        self.way_out.undo_use();
     }
 
     /// Makes the deregistration due again. Its deadline counts from `left_on`.
@@ -36,13 +34,12 @@ impl Case {
         reminder_days: &[u16],
         now: OffsetDateTime,
     ) {
-        self.state = if self.exit.is_some() {
+        self.state = if self.way_out.exit().is_some() {
             State::Exited
         } else {
             State::Reserved
         };
-        self.deregistered = None;
-        self.deregistration_document.clear();
-        self.set_deregistration_deadline(left_on, reminder_days, now);
+        self.way_out
+            .await_deregistration(left_on, reminder_days, now);
     }
 }

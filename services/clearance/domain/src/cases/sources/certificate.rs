@@ -74,10 +74,10 @@ pub fn certificate_sources(
             .accepted_change
             .is_some()
             .then(|| recorder(ExportStep::Reinstatement)),
-        customs_use: (is_current && case.is_certificate_used)
+        customs_use: (is_current && case.way_out.is_certificate_used())
             .then(|| recorder(ExportStep::CustomsUse)),
-        exit: (is_current && case.exit.is_some()).then(|| recorder(ExportStep::Exit)),
-        exit_reported_afterwards: is_current && case.is_exit_reported_afterwards,
+        exit: (is_current && case.way_out.exit().is_some()).then(|| recorder(ExportStep::Exit)),
+        exit_reported_afterwards: is_current && case.way_out.is_exit_reported_afterwards(),
         ..decision.sources()
     };
 

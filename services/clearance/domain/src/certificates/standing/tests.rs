@@ -94,7 +94,9 @@ fn recorded_change_holds_until_it_is_gone_also_after_the_use() {
 
     for mut certificate in [CertificateState::Live, used] {
         let mut case = case_in(State::Certified);
-        case.is_certificate_used = certificate.used_at().is_some();
+        if certificate.used_at().is_some() {
+            case = case.assume_certificate_used();
+        }
 
         suspend(&ban(), &mut certificate, &mut case, NOW).unwrap();
 
@@ -102,7 +104,10 @@ fn recorded_change_holds_until_it_is_gone_also_after_the_use() {
         let standings = [Some(ban()), Some(other_ban), None]
             .map(|objection| name_standing(&case, &certificate, objection, time));
         assert_eq!(standings, ["holds", "suspend", "reinstate"]);
-        assert_eq!(certificate.used_at().is_some(), case.is_certificate_used);
+        assert_eq!(
+            certificate.used_at().is_some(),
+            case.way_out.is_certificate_used()
+        );
     }
 }
 

@@ -407,7 +407,7 @@ fn choose_documents_action(
 fn later_documents_task(situation: TaskListInput<'_>) -> Task {
     let case = situation.case;
     let documents = match (situation.judgement, &case.decision) {
-        _ if !case.state.is_cleared_for_export() || case.is_certificate_used => &[][..],
+        _ if !case.state.is_cleared_for_export() || case.way_out.is_certificate_used() => &[][..],
         (Some(judgement), _) => &judgement.documents,
         (None, Some(decision)) => &decision.missing_documents,
         (None, None) => &[],

@@ -210,7 +210,7 @@ fn left_behind_task(situation: TaskListInput<'_>) -> Option<Task> {
 fn exit_task(situation: TaskListInput<'_>) -> Task {
     const KIND: TaskKind = TaskKind::Exit;
     let case = situation.case;
-    if case.exit.is_some() || case.deregistered.is_some() {
+    if case.way_out.exit().is_some() || case.way_out.deregistered().is_some() {
         return Task::done(KIND);
     }
 
@@ -219,7 +219,7 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
         Some(CertificateState::Live | CertificateState::Reserved { .. })
     );
     // A car that has missed its last day may have left before it.
-    if !can_leave && !case.is_certificate_used && case.missed_last_day().is_none() {
+    if !can_leave && !case.way_out.is_certificate_used() && case.missed_last_day().is_none() {
         return Task::not_yet(KIND);
     }
 
@@ -227,7 +227,7 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
         .caveats
         .earlier_last_day
         .or(case.certificate_last_day())
-        .filter(|_| !case.is_certificate_used);
+        .filter(|_| !case.way_out.is_certificate_used());
     let mut task = enter_exit_task(situation).due_on(last_day);
     task.reasons.extend(
         left_behind_task(situation)
@@ -299,10 +299,10 @@ pub(super) fn list_tasks_during_clock_jump(situation: TaskListInput<'_>) -> Vec<
 
 fn deregistration_task(case: &Case) -> Task {
     const KIND: TaskKind = TaskKind::Deregistration;
-    if case.deregistered.is_some() {
+    if case.way_out.deregistered().is_some() {
         Task::done(KIND)
-    } else if case.is_certificate_used {
-        Task::to_do(KIND, TaskAction::EnterDeregistration).due_on(case.deregister_by)
+    } else if case.way_out.is_certificate_used() {
+        Task::to_do(KIND, TaskAction::EnterDeregistration).due_on(case.way_out.deregister_by())
     } else {
         Task::not_yet(KIND)
     }

@@ -61,8 +61,9 @@ impl CurrentEvidence {
             self.gathered.vehicle.as_ref(),
         ));
         // The export under this case does not stand against it.
-        blockers
-            .retain(|blocker| !case.is_certificate_used || blocker.kind != BlockerKind::Exported);
+        blockers.retain(|blocker| {
+            !case.way_out.is_certificate_used() || blocker.kind != BlockerKind::Exported
+        });
         blockers.extend(findings::to_blockers(&self.gathered.findings));
 
         let change = blocker::change_caused_by_blockers(case, blockers);

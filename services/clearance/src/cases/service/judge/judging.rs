@@ -67,7 +67,7 @@ impl JudgedCase {
 
         // A ban that was found without the rules says nothing about them.
         let knows_rules = evidence.is_some() || judgement.find_ban().is_none();
-        let is_followed = case.state.is_cleared_for_export() && !case.is_certificate_used;
+        let is_followed = case.state.is_cleared_for_export() && !case.way_out.is_certificate_used();
         let current = if knows_rules && is_followed {
             judgement.news()
         } else {
@@ -194,10 +194,7 @@ impl Judge {
         case: &Case,
         exit_day: Date,
     ) -> Result<Option<String>, Error> {
-        let exported = Case {
-            is_certificate_used: true,
-            ..case.clone()
-        };
+        let exported = case.clone().assume_certificate_used();
         let (mut current, _) = self
             .read_current_evidence(tenant, &[&exported], Purpose::Action)
             .await?;
@@ -233,7 +230,7 @@ impl Judge {
         let mut judgements = Vec::with_capacity(cases.len());
         for (case, evidence) in cases.iter().zip(&mut current) {
             // The deregistration that follows an export does not stand against it.
-            if case.is_certificate_used
+            if case.way_out.is_certificate_used()
                 && let Some(vehicle) = &mut evidence.gathered.vehicle
             {
                 vehicle.deregistered = None;

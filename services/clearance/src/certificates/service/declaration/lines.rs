@@ -142,7 +142,10 @@ impl DeclarationCall<'_> {
         let DeclarationAction::RecordExit { date, port } = &self.request.action else {
             return false;
         };
-        let mut exits = licence.cars.iter().filter_map(|car| car.case.exit.as_ref());
+        let mut exits = licence
+            .cars
+            .iter()
+            .filter_map(|car| car.case.way_out.exit());
         exits.any(|exit| exit.date != *date || !port.is_empty() && exit.port != *port)
     }
 
@@ -233,7 +236,7 @@ impl DeclarationCall<'_> {
             _ if is_rival => Stage::Open,
             Progress::OwnReservation => Stage::Reserved,
             _ if state.is_usable() => Stage::Open,
-            _ if car.case.exit.is_some() => Stage::Exited,
+            _ if car.case.way_out.exit().is_some() => Stage::Exited,
             _ => Stage::Cleared,
         };
 

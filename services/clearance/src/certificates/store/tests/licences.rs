@@ -71,11 +71,11 @@ fn licensed_batch() -> Batch {
 async fn store_case_with_used_certificate(store: &CaseStore, number: u32, batch: Option<Uuid>) {
     let case = Case {
         state: State::Reserved,
-        is_certificate_used: true,
         certificate: Some(numbered_id(number)),
         batch,
         ..sample_case(number.into(), VINS[number as usize])
-    };
+    }
+    .assume_certificate_used();
     store
         .open_case(&no_idempotency_key(), &change_context(), &case)
         .await

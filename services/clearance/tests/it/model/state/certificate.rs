@@ -1,8 +1,8 @@
 //! Changes of a certificate in the model: reserved, used, revoked, replaced; and the exit afterwards.
 
 use time::Duration;
-use tongguan_clearance_domain::cases::exit::{VehicleExit, deregistration_deadline};
-use tongguan_clearance_domain::cases::{Event, State};
+use tongguan_clearance_domain::cases::Event;
+use tongguan_clearance_domain::cases::exit::VehicleExit;
 use tongguan_clearance_domain::certificates::certificate::{CertificateState, Reservation};
 use uuid::Uuid;
 
@@ -33,14 +33,10 @@ impl ModelState {
         let Ok(reserved_state) = certificate_state.reserve(reservation) else {
             return false;
         };
-        // Release an expired reservation first.
-        if self.case.state == State::Reserved && !self.try_event(Event::Release) {
+        let until = self.current_time() + Duration::HOUR;
+        if self.case_mut().reserve_certificate(until).is_err() {
             return false;
         }
-        if !self.try_event(Event::Reserve) {
-            return false;
-        }
-        self.case_mut().reserved_until = Some(self.current_time() + Duration::HOUR);
         self.issued.insert(id, reserved_state);
         self.commit_change()
     }
@@ -55,10 +51,10 @@ impl ModelState {
         let Ok(used) = reserved.consume(reservation.id, self.current_time()) else {
             return false;
         };
-        if !self.try_event(Event::Consume) {
+        let now = self.current_time();
+        if self.case_mut().record_certificate_use(&[], now).is_err() {
             return false;
         }
-        self.case_mut().reserved_until = None;
         self.uses += 1;
         self.issued.insert(id, used);
         self.commit_change()
@@ -135,15 +131,14 @@ impl ModelState {
     }
 
     pub(super) fn record_exit(&mut self) -> bool {
-        if !self.try_event(Event::Exit) {
-            return false;
-        }
-        self.case_mut().exit = Some(VehicleExit {
+        let exit = VehicleExit {
             date: DAY,
             declaration: "D".into(),
             port: String::new(),
-        });
-        self.case_mut().deregister_by = Some(deregistration_deadline(DAY));
+        };
+        if self.case_mut().record_exit(exit, &[], START).is_err() {
+            return false;
+        }
         self.commit_change()
     }
 }

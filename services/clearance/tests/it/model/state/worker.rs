@@ -224,7 +224,7 @@ impl ModelState {
     fn expire_reservation(&mut self, worker_id: WorkerId, memory: &WorkerMemory) -> bool {
         if let Some((id, certificate_state)) = self.live_certificate()
             && self.case.state == State::Reserved
-            && !self.case.is_certificate_used
+            && !self.case.way_out.is_certificate_used()
             && !matches!(certificate_state, CertificateState::Reserved { .. })
             && self.is_write_accepted(memory)
             && self.try_event(Event::Release)
