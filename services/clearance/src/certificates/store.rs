@@ -162,8 +162,7 @@ impl IssuedCertificate {
             is_reserved_for_other_declaration,
             is_banned_after_use: used_on.is_some()
                 && case.way_out.exit().is_none()
-                && case.barred
-                && case.suspended_because.is_some(),
+                && case.is_barred(),
             difference: self.border.open_difference(&car),
             licence_used_for,
             earlier_last_day: earlier_last_day.filter(|_| is_unused || misses_last_day),

@@ -46,7 +46,7 @@ impl Worker {
             if let Some(day) = case.find_deregistration_after_use(evidence.gathered()) {
                 let result = self.handle_deregistration(&claim, case, day).await;
                 results.push((claim, result));
-            } else if case.state == State::Exited && case.suspended_because.is_none() {
+            } else if case.state == State::Exited && !case.is_suspended() {
                 results.push((claim, Ok(())));
             } else {
                 to_judge.push(((claim, tracked), evidence));

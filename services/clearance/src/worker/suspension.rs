@@ -116,10 +116,7 @@ impl Worker {
         }
 
         let reinstate = |issued: &mut IssuedCertificate, case: &mut Case| {
-            let why = format!(
-                "gone: {}",
-                case.suspended_because.as_deref().unwrap_or_default()
-            );
+            let why = format!("gone: {}", case.suspended_because().unwrap_or_default());
             let kind = if case.way_out.is_certificate_used() {
                 approval.ensure_covers(case)?;
                 case.clear_change_after_decision();

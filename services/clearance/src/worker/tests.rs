@@ -216,19 +216,17 @@ async fn late_review_does_not_undo_a_reinstatement() {
         .bind(serde_json::to_string(&issued_certificate()).unwrap())
         .execute(pool))
     .unwrap();
-    let as_judged = Case {
-        suspended_because: Some("settled".to_owned()),
-        ..reinstated.clone()
+    let question = |text: &str| {
+        let text = text.to_owned();
+        ChangeAfterDecision::question(Ground::Blocker { text })
     };
+    let mut as_judged = reinstated.clone();
+    as_judged.record_change_after_decision(&question("settled"));
 
     for (judged, reason, stays_usable) in
         [(&as_judged, "settled", true), (&reinstated, "new", false)]
     {
-        let change = ChangeAfterDecision::question(Ground::Blocker {
-            text: reason.to_owned(),
-        });
-
-        let result = worker.suspend_case(&claim, judged, &change).await;
+        let result = worker.suspend_case(&claim, judged, &question(reason)).await;
 
         let is_judged_again = matches!(result, Err(crate::error::Error::WriteConflict { .. }));
         assert_eq!(is_judged_again, stays_usable, "{result:?}");

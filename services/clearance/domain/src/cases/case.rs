@@ -4,9 +4,9 @@ mod agents;
 mod customs_values;
 mod disputes;
 mod expiry;
-mod invalid_decision;
 mod steps;
 mod stored;
+mod suspension;
 mod taking_back;
 mod vehicle_summary;
 mod way_out;
@@ -26,7 +26,6 @@ use super::correction::{Correction, PastSubmission};
 use super::decision::{Decision, DecisionOutcome};
 use super::document::{Document, DocumentKind};
 use super::earlier_evidence::EarlierEvidence;
-use super::ground::Ground;
 use super::journal::JournalEntry;
 use super::own_records::ObsoleteScan;
 use super::sources::{ExportStep, Provenance};
@@ -35,6 +34,7 @@ use super::verdict::EvidenceOrigin;
 pub use agents::{MandateHistory, MandateState};
 pub use expiry::ExpiryLimit;
 pub use steps::PermissionObstacle;
+pub use suspension::Suspension;
 pub use vehicle_summary::VehicleSummary;
 pub use way_out::WayOut;
 
@@ -227,16 +227,10 @@ pub struct Case {
     pub retry_wait: Option<RetryWait>,
     /// The last override.
     pub override_proposal: Option<OverrideProposal>,
-    /// Why the decision no longer holds, as the sentence that people read.
-    pub suspended_because: Option<String>,
-    /// The grounds from which that sentence was made; empty if version 0.6.0 or earlier wrote the case.
-    pub grounds: Vec<Ground>,
-    /// True if that reason forbids the export. Then no officer can release the vehicle while the reason applies.
-    pub barred: bool,
+    /// Why the decision no longer holds.
+    pub suspension: Option<Suspension>,
     /// Stop orders, bans and alarms that stood against the car when the engine decided.
     pub blockers: Vec<ExportBlocker>,
-    /// Blockers that were found after the decision.
-    pub late_blockers: Vec<ExportBlocker>,
     /// Ids of the blockers that officers have waived for this case.
     pub waived_blockers: BTreeSet<String>,
     /// Values that changed after the car's first submission.
@@ -323,11 +317,8 @@ impl Case {
             is_sale_cancelled: false,
             retry_wait: None,
             override_proposal: None,
-            suspended_because: None,
-            grounds: Vec::new(),
-            barred: false,
+            suspension: None,
             blockers: Vec::new(),
-            late_blockers: Vec::new(),
             waived_blockers: BTreeSet::new(),
             corrections: Vec::new(),
             past_submissions: Vec::new(),

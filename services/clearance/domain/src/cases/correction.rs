@@ -165,7 +165,7 @@ impl Case {
             .as_ref()
             .is_some_and(super::Decision::is_prohibited);
 
-        self.barred || is_prohibited || self.corrections.iter().any(is_open)
+        self.is_barred() || is_prohibited || self.corrections.iter().any(is_open)
     }
 
     /// Saves the facts and documents behind the current decision before a resubmission replaces it, so that later changes of

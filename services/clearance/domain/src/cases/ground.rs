@@ -53,7 +53,7 @@ pub enum Ground {
     /// The car is not the one on its licence schedule.
     UnlikeApplication { values: String },
 
-    /// A stop order, or a ban or an alarm of the registry. `Case::late_blockers` has them all.
+    /// A stop order, or a ban or an alarm of the registry. `Case::late_blockers` lists them all.
     Blocker { text: String },
     /// Officers lifted a ban without the right to.
     BanOverridden,

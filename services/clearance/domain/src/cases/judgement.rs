@@ -272,17 +272,19 @@ fn find_unconfirmed_corrections(case: &Case, changed: &ChangedValues) -> Vec<Obj
 fn find_removed_theft(case: &Case, objections: &[Objection]) -> Option<Objection> {
     let question = Ground::removed_theft();
     let was_marked = case
-        .late_blockers
+        .late_blockers()
         .iter()
         .all(|blocker| blocker.kind != BlockerKind::Stolen)
-        && case.grounds.iter().any(Ground::is_theft);
+        && case.grounds_of_suspension().iter().any(Ground::is_theft);
     let is_marked = objections
         .iter()
         .any(|objection| objection.to_ground().is_theft());
 
     let awaits_export = case.is_certified() && !case.way_out.is_certificate_used();
-    (awaits_export && !is_marked && (was_marked || case.grounds.contains(&question)))
-        .then(|| Objection::new(Weight::Authority, question))
+    (awaits_export
+        && !is_marked
+        && (was_marked || case.grounds_of_suspension().contains(&question)))
+    .then(|| Objection::new(Weight::Authority, question))
 }
 
 /// Objects if the car that would be certified is not the one in its licence batch. An issued certificate keeps the licence's
@@ -410,7 +412,8 @@ impl Judgement {
 
         // The statement of sources reads from `accepted_change` that there was a reinstatement.
         let first_question = questions.clone().next().map(Objection::describe);
-        case.accepted_change = first_question.or_else(|| case.suspended_because.clone());
+        case.accepted_change =
+            first_question.or_else(|| case.suspended_because().map(str::to_owned));
         case.settled_questions = questions.map(Objection::key).collect();
     }
 

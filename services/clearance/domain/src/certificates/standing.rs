@@ -132,9 +132,7 @@ fn compare_with_certificate(
 
     match verdict {
         Some(Err(change)) if is_usable || !case.has_recorded(&change) => Standing::Suspend(change),
-        Some(Ok(approval)) if !is_usable && case.suspended_because.is_some() => {
-            Standing::Reinstate(approval)
-        }
+        Some(Ok(approval)) if !is_usable && case.is_suspended() => Standing::Reinstate(approval),
         _ => Standing::Holds,
     }
 }

@@ -284,7 +284,7 @@ impl<'a> DecidingOfficers<'a> {
     fn unwaived_blockers(&self, case: &Case, context: &DecisionContext) -> Vec<ExportBlocker> {
         case.blockers
             .iter()
-            .chain(&case.late_blockers)
+            .chain(case.late_blockers())
             .filter(|blocker| !blocker.is_stop)
             .cloned()
             .chain(stop_order::blockers_for_case(

@@ -365,7 +365,7 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
             current.application_date(),
         );
 
-    stored.suspended_because.is_none()
+    !stored.is_suspended()
         && has_same_terms
         && (has_same_vehicle || is_refused_by_officers)
         && has_same_inspection

@@ -66,6 +66,7 @@ fn encode_mandate((state, document): (MandateState, &Document)) -> pb::CaseManda
 pub(crate) fn encode_case(case: Case) -> pb::Case {
     let next = case.allowed_next_steps().map(encode_transition).collect();
     let mandates = case.list_mandates().map(encode_mandate).collect();
+    let suspended_because = text_or_empty(case.suspended_because());
     let end = case.certificate.and(case.certificate_until).map(|until| {
         // The certificate expires at midnight after its last day.
         let last = day_in_china(until - Duration::SECOND);
@@ -114,7 +115,7 @@ pub(crate) fn encode_case(case: Case) -> pb::Case {
         create_time: Some(wire::timestamp(case.created_at)),
         update_time: Some(wire::timestamp(case.updated_at)),
         r#override: case.override_proposal.map(encode_override),
-        suspended_because: case.suspended_because.unwrap_or_default(),
+        suspended_because,
         inspection_to_confirm: case.inspection_to_confirm,
         car_findings: Vec::new(),
         certificate_end: end,

@@ -133,7 +133,7 @@ impl IssuedCertificate {
 
         if matches!(self.state, CertificateState::Revoked { .. }) {
             case.apply_event(Event::Invalidate)?;
-        } else if let Some(why) = &case.suspended_because {
+        } else if let Some(why) = case.suspended_because() {
             self.state = self.state.suspend(why, at)?;
         }
         Ok(())

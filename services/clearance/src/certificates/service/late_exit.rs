@@ -103,8 +103,8 @@ impl Certificates {
             return Err(PermissionObstacle::AuthorityRequired { matter }.into());
         }
 
-        let objection = match &case.suspended_because {
-            Some(suspension) if case.missed_last_day().is_none() => Some(suspension.clone()),
+        let objection = match case.suspended_because() {
+            Some(suspension) if case.missed_last_day().is_none() => Some(suspension.to_owned()),
             _ => {
                 self.judge
                     .find_objection_to_exported_car(tenant, case, exit.date)

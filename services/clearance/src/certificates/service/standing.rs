@@ -244,7 +244,7 @@ impl Certificates {
     ) -> Result<Vec<CertifiedCar>, Error> {
         let were_suspended: Vec<bool> = cars
             .iter()
-            .map(|car| car.case.suspended_because.is_some() && !car.issued.state.is_usable())
+            .map(|car| car.case.is_suspended() && !car.issued.state.is_usable())
             .collect();
         self.apply_standings(&caller.tenant, &mut cars, self.clock.now())
             .await?;

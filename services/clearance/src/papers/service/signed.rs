@@ -121,7 +121,7 @@ impl Papers {
             .copied()
             .filter(|case| !case.state.is_terminal() && !case.way_out.is_certificate_used())
             // No new signature helps a banned car.
-            .filter(|case| !case.barred)
+            .filter(|case| !case.is_barred())
             .filter(|case| caller.can_see_party(&case.exporter.code))
             .collect();
         if cases.is_empty() {

@@ -312,7 +312,7 @@ impl Officers {
 fn awaits_permission(case: &Case) -> bool {
     match case.state {
         State::NeedsInformation | State::Refused => true,
-        State::Certified => case.suspended_because.is_some(),
+        State::Certified => case.is_suspended(),
         _ => false,
     }
 }

@@ -76,8 +76,8 @@ impl Hash for Installation {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         for tenant_state in &self.tenants {
             let case = &tenant_state.case;
-            (case.state, case.documents.len(), case.barred).hash(hasher);
-            (case.suspended_because.is_some(), case.waived_blockers.len()).hash(hasher);
+            (case.state, case.documents.len(), case.is_barred()).hash(hasher);
+            (case.is_suspended(), case.waived_blockers.len()).hash(hasher);
             tenant_state.passed_final_check.hash(hasher);
 
             let proposal = case.override_proposal.as_ref();

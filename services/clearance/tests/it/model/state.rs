@@ -170,7 +170,7 @@ impl Hash for ModelState {
         (
             case.way_out.reserved_until(),
             case.licence.is_some(),
-            case.suspended_because.is_some(),
+            case.is_suspended(),
         )
             .hash(state);
         let decided = case.decision.as_ref().map(|decision| decision.outcome);

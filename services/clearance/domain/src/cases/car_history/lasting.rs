@@ -1,5 +1,6 @@
 //! The parts of a case that its car's other cases may read.
 
+use crate::cases::case::Suspension;
 use crate::cases::{Case, DeclaredFacts, Trip};
 
 impl Case {
@@ -25,9 +26,8 @@ impl Case {
             corrections,
             former_vins,
             earlier_evidence,
-            barred,
+            suspension,
             blockers,
-            late_blockers,
             // These waive nothing in another case. They show who has won a dispute about the car.
             waived_blockers,
             // Each submission derives these anew.
@@ -44,8 +44,6 @@ impl Case {
             override_proposal: _,
             accepted_change: _,
             settled_questions: _,
-            suspended_because: _,
-            grounds: _,
             inspection_to_confirm: _,
             mandate_history: _,
             waiting_mandates: _,
@@ -80,9 +78,8 @@ impl Case {
             documents,
             round,
             decision,
-            barred,
+            suspension: suspension.and_then(Suspension::into_history),
             blockers,
-            late_blockers,
             waived_blockers,
             corrections,
             past_submissions,

@@ -399,7 +399,7 @@ impl CarHistory {
         let blockers = case
             .blockers
             .iter()
-            .chain(&case.late_blockers)
+            .chain(case.late_blockers())
             .filter(|blocker| is_lasting_question(blocker))
             .map(|blocker| (blocker.id.as_str(), blocker.to_reason(case)));
         let claims = decision
@@ -424,7 +424,7 @@ impl CarHistory {
             let holds_present = present
                 .blockers
                 .iter()
-                .chain(&present.late_blockers)
+                .chain(present.late_blockers())
                 .any(|blocker| blocker.id == cause && !present.has_waived_blocker(blocker));
             let observation = Observation::Hold {
                 cause: cause.to_owned(),

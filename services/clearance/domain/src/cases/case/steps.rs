@@ -124,12 +124,13 @@ impl Case {
         }
 
         let decision = self.decision.as_ref();
-        if is_single_officer && (self.barred || decision.is_some_and(Decision::is_prohibited)) {
+        if is_single_officer && (self.is_barred() || decision.is_some_and(Decision::is_prohibited))
+        {
             return Err(PermissionObstacle::RuleProhibits);
         }
 
         // A permission would keep the old evidence, and the next re-evaluation would find the same change and reopen the case.
-        if let Some(why) = self.suspended_because.clone() {
+        if let Some(why) = self.suspended_because().map(str::to_owned) {
             return Err(PermissionObstacle::EvidenceChanged { why });
         }
         if self.has_unjudged_paper_report() {
@@ -147,7 +148,7 @@ impl Case {
 
     /// Whether the case's own data allows an event that the state chart has for its state.
     fn allows_event(&self, event: Event) -> bool {
-        let is_suspended = self.suspended_because.is_some();
+        let is_suspended = self.is_suspended();
         let pending_override = self.pending_override();
         // A second officer can only confirm the outcome that the first one proposed.
         let fits_pending_override = |outcome: DecisionOutcome| {
@@ -179,8 +180,14 @@ mod tests {
     use super::*;
     use crate::cases::State;
     use crate::cases::case::OverrideProposal;
+    use crate::cases::decision::ChangeAfterDecision;
+    use crate::cases::ground::Ground;
     use crate::samples::sample_case;
     use crate::samples::sample_decision;
+
+    fn suspend(case: &mut Case) {
+        case.record_change_after_decision(&ChangeAfterDecision::question(Ground::Deregistered));
+    }
 
     /// The events that a case in this state offers after a change.
     fn offered_events(state: State, change: impl FnOnce(&mut Case)) -> Vec<Event> {
@@ -198,10 +205,9 @@ mod tests {
             OfficerReady, OfficerRefused, OverriddenReady, OverriddenRefused, Submit, Withdraw,
         };
         let asks = State::NeedsInformation;
-        let changed = |case: &mut Case| case.suspended_because = Some("under review".to_owned());
         let left = [Submit, OfficerRefused, OverriddenRefused, Withdraw];
-        assert_eq!(offered_events(asks, changed), left);
-        assert_eq!(offered_events(State::Refused, changed), [Submit, Withdraw]);
+        assert_eq!(offered_events(asks, suspend), left);
+        assert_eq!(offered_events(State::Refused, suspend), [Submit, Withdraw]);
 
         let prohibited = |case: &mut Case| {
             case.decision = Some(Decision {
@@ -258,9 +264,7 @@ mod tests {
         use Event::{Amend, Expire, Invalidate, Reinstate, Reserve, Suspend};
         let live = offered_events(State::Certified, |_| {});
         assert_eq!(live, [Reserve, Amend, Suspend, Invalidate, Expire]);
-        let suspended = offered_events(State::Certified, |case| {
-            case.suspended_because = Some("stolen".to_owned());
-        });
+        let suspended = offered_events(State::Certified, suspend);
         assert_eq!(suspended, [Suspend, Reinstate, Invalidate, Expire]);
     }
 }

@@ -14,11 +14,12 @@ use uuid::Uuid;
 use super::way_out::{Clearance, Deregistration, Progress, RecordedExit};
 use super::{
     Case, CustomsValues, DeclaredFacts, ExpiryLimit, Exporter, Licence, MandateHistory,
-    OverrideProposal, RetryWait, Trip, VehicleSummary, WayOut,
+    OverrideProposal, RetryWait, Suspension, Trip, VehicleSummary, WayOut,
 };
 use crate::cases::blocker::ExportBlocker;
 use crate::cases::compliance::ComplianceStatus;
 use crate::cases::correction::{Correction, PastSubmission};
+use crate::cases::decision::ChangeAfterDecision;
 use crate::cases::earlier_evidence::EarlierEvidence;
 use crate::cases::exit::VehicleExit;
 use crate::cases::ground::Ground;
@@ -213,11 +214,11 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             deregistration_document: Cow::Borrowed(case.way_out.deregistration_document()),
             retry_wait: case.retry_wait.as_ref().map(Cow::Borrowed),
             override_proposal: case.override_proposal.as_ref().map(Cow::Borrowed),
-            suspended_because: case.suspended_because.as_deref().map(Cow::Borrowed),
-            grounds: Cow::Borrowed(&case.grounds),
-            barred: case.barred,
+            suspended_because: case.suspended_because().map(Cow::Borrowed),
+            grounds: Cow::Borrowed(case.grounds_of_suspension()),
+            barred: case.is_barred(),
             blockers: Cow::Borrowed(&case.blockers),
-            late_blockers: Cow::Borrowed(&case.late_blockers),
+            late_blockers: Cow::Borrowed(case.late_blockers()),
             waived_blockers: Cow::Borrowed(&case.waived_blockers),
             corrections: Cow::Borrowed(&case.corrections),
             past_submissions: Cow::Borrowed(&case.past_submissions),
@@ -246,6 +247,7 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
 impl From<StoredCase<'_>> for Case {
     fn from(mut stored: StoredCase<'_>) -> Self {
         let way_out = stored.take_way_out();
+        let suspension = stored.take_suspension();
 
         Self {
             id: stored.id,
@@ -280,11 +282,8 @@ impl From<StoredCase<'_>> for Case {
             is_sale_cancelled: stored.is_sale_cancelled,
             retry_wait: stored.retry_wait.map(Cow::into_owned),
             override_proposal: stored.override_proposal.map(Cow::into_owned),
-            suspended_because: stored.suspended_because.map(Cow::into_owned),
-            grounds: stored.grounds.into_owned(),
-            barred: stored.barred,
+            suspension,
             blockers: stored.blockers.into_owned(),
-            late_blockers: stored.late_blockers.into_owned(),
             waived_blockers: stored.waived_blockers.into_owned(),
             corrections: stored.corrections.into_owned(),
             past_submissions: stored.past_submissions.into_owned(),
@@ -310,6 +309,21 @@ impl From<StoredCase<'_>> for Case {
 }
 
 impl StoredCase<'_> {
+    /// A ban or a blocker suspends the decision, also without a sentence.
+    fn take_suspension(&mut self) -> Option<Suspension> {
+        let blockers = std::mem::take(&mut self.late_blockers).into_owned();
+        let Some(reason) = self.suspended_because.take() else {
+            return Suspension::without_grounds(self.barred, blockers);
+        };
+
+        Some(Suspension(ChangeAfterDecision {
+            reason: reason.into_owned(),
+            grounds: std::mem::take(&mut self.grounds).into_owned(),
+            bans_export: self.barred,
+            blockers,
+        }))
+    }
+
     /// An exit or a deregistration shows that the certificate was used.
     fn take_way_out(&mut self) -> WayOut {
         if !self.is_certificate_used && self.exit.is_none() && self.deregistered.is_none() {
@@ -387,6 +401,24 @@ mod tests {
         assert_is_written_as_read(&[&used, &due, &exit()]);
         assert_is_written_as_read(&[&used, &done]);
         assert_is_written_as_read(&[&used, &done, &exit(), &late]);
+    }
+
+    #[test]
+    fn suspension_is_written_as_it_was_read() {
+        let sentence = json!({ "suspended_because": "the vehicle was deregistered" });
+        let ban = json!({
+            "grounds": [Ground::Deregistered],
+            "barred": true,
+            "late_holds": [ExportBlocker::for_certified_case(Uuid::nil())],
+        });
+
+        assert_is_written_as_read(&[&sentence]);
+        assert_is_written_as_read(&[&sentence, &ban]);
+    }
+
+    #[test]
+    fn ban_without_a_sentence_still_bans() {
+        assert!(read_case(&[&json!({ "barred": true })]).is_barred());
     }
 
     #[test]

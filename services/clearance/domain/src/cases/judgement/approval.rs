@@ -25,7 +25,7 @@ impl CaseStamp {
             id: case.id,
             round: case.round,
             certificate: case.certificate,
-            suspended_because: case.suspended_because.clone(),
+            suspended_because: case.suspended_because().map(str::to_owned),
             version: case.version,
         }
     }
@@ -35,14 +35,14 @@ impl CaseStamp {
         let matches = self.id == case.id
             && self.round == case.round
             && self.certificate == case.certificate
-            && self.suspended_because == case.suspended_because;
+            && self.suspended_because.as_deref() == case.suspended_because();
         matches.then_some(()).ok_or(StaleJudgement)
     }
 
     /// Also fails for any other change, such as an officer's proposal, which older evidence must not
     /// undo. A valid certificate is exempt, so that its exporter cannot delay a suspension by edits.
     pub fn ensure_evidence_fits(&self, case: &Case) -> Result<(), StaleJudgement> {
-        let has_valid_certificate = case.is_certified() && case.suspended_because.is_none();
+        let has_valid_certificate = case.is_certified() && !case.is_suspended();
         if self.version != case.version && !has_valid_certificate {
             return Err(StaleJudgement);
         }
@@ -110,20 +110,27 @@ impl Approval {
 mod tests {
     use super::*;
     use crate::cases::State;
+    use crate::cases::decision::ChangeAfterDecision;
+    use crate::cases::ground::Ground;
     use crate::samples::sample_case;
 
     #[test]
     fn evidence_of_an_earlier_version_may_only_judge_a_valid_certificate() {
-        let case = |version, state, suspended_because: Option<&str>| Case {
+        let ready = |version| Case {
             version,
-            state,
-            certificate: (state == State::Certified).then(Uuid::nil),
-            suspended_because: suspended_because.map(str::to_owned),
+            state: State::Ready,
             ..sample_case()
         };
-        let ready = |version| case(version, State::Ready, None);
-        let valid = |version| case(version, State::Certified, None);
-        let suspended = |version| case(version, State::Certified, Some("stolen"));
+        let valid = |version| Case {
+            state: State::Certified,
+            certificate: Some(Uuid::nil()),
+            ..ready(version)
+        };
+        let suspended = |version| {
+            let mut case = valid(version);
+            case.record_change_after_decision(&ChangeAfterDecision::question(Ground::Deregistered));
+            case
+        };
         let fits =
             |earlier: &Case, case: &Case| CaseStamp::of(earlier).ensure_evidence_fits(case).is_ok();
 

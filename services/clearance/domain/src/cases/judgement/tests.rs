@@ -183,7 +183,9 @@ fn approval_does_not_cover_a_case_that_was_suspended_meanwhile() {
     let approval = situation.judge().approve(&situation.case).unwrap();
     assert_eq!(approval.ensure_covers(&situation.case), Ok(()));
 
-    situation.case.suspended_because = Some("stolen".into());
+    situation
+        .case
+        .record_change_after_decision(&ChangeAfterDecision::question(Ground::Deregistered));
 
     assert_eq!(approval.ensure_covers(&situation.case), Err(StaleJudgement));
 }

@@ -176,7 +176,7 @@ fn certificate_task(situation: TaskListInput<'_>) -> Task {
         ReasonSeverity::NeedsInformation,
     );
     // No officer can reinstate a certificate while the export is banned, so the exporter must remove the cause.
-    let party = if situation.case.barred {
+    let party = if situation.case.is_barred() {
         TaskParty::Exporter
     } else {
         TaskParty::Officer

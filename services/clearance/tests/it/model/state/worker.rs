@@ -2,6 +2,8 @@
 
 use time::Duration;
 use tongguan_clearance_domain::cases::case::RetryWait;
+use tongguan_clearance_domain::cases::decision::ChangeAfterDecision;
+use tongguan_clearance_domain::cases::ground::Ground;
 use tongguan_clearance_domain::cases::{DecisionOutcome, Event, State};
 use tongguan_clearance_domain::certificates::certificate::CertificateState;
 use uuid::Uuid;
@@ -164,7 +166,8 @@ impl ModelState {
                     && !matches!(certificate_state, CertificateState::Suspended { .. })
                     && self.try_event(Event::Suspend)
                 {
-                    self.case_mut().suspended_because = Some("why".into());
+                    let change = ChangeAfterDecision::question(Ground::Deregistered);
+                    self.case_mut().record_change_after_decision(&change);
                     self.issued.insert(id, suspended);
                     self.commit_change();
                 }

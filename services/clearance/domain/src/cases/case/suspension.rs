@@ -3,17 +3,68 @@
 use time::Date;
 
 use super::Case;
+use crate::cases::blocker::ExportBlocker;
 use crate::cases::decision::ChangeAfterDecision;
 use crate::cases::ground::{Ground, parse_missed_last_day};
 use crate::cases::{Event, IllegalTransition};
 
+/// Why a decision no longer holds. It has no grounds if version 0.6.0 or earlier wrote the case.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Suspension(pub(super) ChangeAfterDecision);
+
+impl Suspension {
+    /// A suspension of which only the ban and the blockers are known. `None` if it has neither.
+    pub(super) fn without_grounds(bans_export: bool, blockers: Vec<ExportBlocker>) -> Option<Self> {
+        (bans_export || !blockers.is_empty()).then(|| {
+            Self(ChangeAfterDecision {
+                bans_export,
+                blockers,
+                ..ChangeAfterDecision::question(Ground::Unknown)
+            })
+        })
+    }
+
+    /// Reduces it to what the car's other cases may read.
+    pub(in crate::cases) fn into_history(self) -> Option<Self> {
+        Self::without_grounds(self.0.bans_export, self.0.blockers)
+    }
+}
+
 impl Case {
+    /// True if the decision no longer holds.
+    pub fn is_suspended(&self) -> bool {
+        self.suspension.is_some()
+    }
+
+    /// Why the decision no longer holds, as the sentence that people read.
+    pub fn suspended_because(&self) -> Option<&str> {
+        Some(&self.recorded_change()?.reason)
+    }
+
+    /// The grounds from which that sentence was made.
+    pub fn grounds_of_suspension(&self) -> &[Ground] {
+        self.recorded_change().map_or(&[], |change| &change.grounds)
+    }
+
+    /// True if the suspension forbids the export. Then no officer can release the vehicle while its cause lasts.
+    pub fn is_barred(&self) -> bool {
+        self.recorded_change()
+            .is_some_and(|change| change.bans_export)
+    }
+
+    /// Blockers that were found after the decision.
+    pub fn late_blockers(&self) -> &[ExportBlocker] {
+        self.recorded_change()
+            .map_or(&[], |change| &change.blockers)
+    }
+
+    fn recorded_change(&self) -> Option<&ChangeAfterDecision> {
+        self.suspension.as_ref().map(|suspension| &suspension.0)
+    }
+
     /// Records why the decision no longer holds.
     pub fn record_change_after_decision(&mut self, change: &ChangeAfterDecision) {
-        self.suspended_because = Some(change.reason.clone());
-        self.grounds.clone_from(&change.grounds);
-        self.barred = change.bans_export;
-        self.late_blockers.clone_from(&change.blockers);
+        self.suspension = Some(Suspension(change.clone()));
 
         // Officers confirmed the removal of an earlier mark, not of this one.
         if change.grounds.iter().any(Ground::is_theft) {
@@ -27,7 +78,7 @@ impl Case {
 
     /// True if the case has recorded this very change.
     pub fn has_recorded(&self, change: &ChangeAfterDecision) -> bool {
-        self.suspended_because.as_ref() == Some(&change.reason) && self.barred == change.bans_export
+        self.suspended_because() == Some(&change.reason) && self.is_barred() == change.bans_export
     }
 
     /// Takes the permission from a case without a certificate, which must then be submitted again.
@@ -50,24 +101,21 @@ impl Case {
 
     /// Makes a decided case need a new submission. An earlier ground for that stays.
     pub fn mark_decision_as_outdated(&mut self, ground: Ground) {
-        if self.decision.is_some() && self.suspended_because.is_none() {
+        if self.decision.is_some() && !self.is_suspended() {
             self.record_change_after_decision(&ChangeAfterDecision::question(ground));
         }
     }
 
     /// Records that nothing stands against the decision any more.
     pub fn clear_change_after_decision(&mut self) {
-        self.suspended_because = None;
-        self.grounds.clear();
-        self.barred = false;
-        self.late_blockers.clear();
+        self.suspension = None;
     }
 
     /// The last day to ship, if nothing but its passing has suspended the certificate.
     pub fn missed_last_day(&self) -> Option<Date> {
-        match self.grounds.as_slice() {
+        match self.grounds_of_suspension() {
             [Ground::MissedLastDay { last_day }] => Some(*last_day),
-            [] => parse_missed_last_day(self.suspended_because.as_deref()?),
+            [] => parse_missed_last_day(self.suspended_because()?),
             _ => None,
         }
     }
@@ -116,10 +164,11 @@ mod tests {
     fn stored_grounds_are_read_again_also_beside_one_of_a_later_release() {
         let missed = Ground::MissedLastDay { last_day: LAST_DAY };
         let mut stored = json!(sample_case());
+        stored["suspended_because"] = json!(MISSED);
         stored["grounds"] = json!([missed, { "ground": "recalled", "campaign": "R-1" }]);
 
         let case: Case = serde_json::from_value(stored).unwrap();
 
-        assert_eq!(case.grounds, [missed, Ground::Unknown]);
+        assert_eq!(case.grounds_of_suspension(), [missed, Ground::Unknown]);
     }
 }
