@@ -4,6 +4,7 @@ use time::OffsetDateTime;
 use time::macros::date;
 use uuid::Uuid;
 
+use crate::domain::cases::case::{Certification, ExpiryLimit};
 use crate::domain::cases::document::IssuerKind;
 use crate::domain::cases::{
     Case, DeclaredFacts, Document, DocumentContent, DocumentKind, Exporter, ExporterKind, Trip,
@@ -51,4 +52,13 @@ pub(crate) fn test_document(kind: DocumentKind, statements: DocumentContent) -> 
         replaced_by: None,
         file_name: String::new(),
     }
+}
+
+pub(crate) fn sample_certification(id: Uuid, expires_at: OffsetDateTime) -> Certification {
+    Certification::new(
+        id,
+        OffsetDateTime::UNIX_EPOCH,
+        expires_at,
+        ExpiryLimit::Licence,
+    )
 }

@@ -4,6 +4,7 @@ use time::OffsetDateTime;
 use time::macros::{date, datetime};
 use uuid::Uuid;
 
+use crate::cases::case::{Certification, ExpiryLimit};
 use crate::cases::document::IssuerKind;
 use crate::cases::evidence::{FactMap, Transfer, VehicleEvidence};
 use crate::cases::reconcile::Reconciliation;
@@ -105,4 +106,13 @@ pub(crate) fn sample_decision(outcome: DecisionOutcome) -> Decision {
         reconciliation: Reconciliation::default(),
         simulated: true,
     }
+}
+
+pub(crate) fn sample_certification(id: Uuid, expires_at: OffsetDateTime) -> Certification {
+    Certification::new(
+        id,
+        OffsetDateTime::UNIX_EPOCH,
+        expires_at,
+        ExpiryLimit::Licence,
+    )
 }

@@ -288,7 +288,8 @@ pub fn revoke_certificate(
         return Err(CertificateRefusal::RevokedOnlyAfterUse.into());
     } else if only_adds_stop_order && case.state == State::Expired {
         // The case stays as it ended, but no late exit can use its certificate.
-        if case.certificate.take().is_some() {
+        if case.certificate().is_some() {
+            case.record_revocation();
             *certificate_state = certificate_state.revoke(&action.reason, action.at)?;
         }
     } else if !only_adds_stop_order {

@@ -284,7 +284,7 @@ impl CertificateStore {
     ) -> Result<Case, Error> {
         answer_once!("exit", self.db, idempotency, |tx| {
             let mut tracked = lock_case(tx, &context.tenant, id).await?;
-            let mut issued = match tracked.case.certificate {
+            let mut issued = match tracked.case.certificate() {
                 Some(certificate) => read_certificate(tx, &context.tenant, certificate).await?,
                 None => None,
             };

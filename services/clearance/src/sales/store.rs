@@ -39,11 +39,11 @@ pub(crate) struct SaleChange<'a> {
 impl SaleChange<'_> {
     pub(crate) fn reason(self, case: &Case) -> String {
         match self.replacement {
-            Some(Replacement::Sale { .. }) if case.certificate.is_some() && !self.ends_sale => {
+            Some(Replacement::Sale { .. }) if case.certificate().is_some() && !self.ends_sale => {
                 Replacement::Renewal.reason()
             }
             // The reason of a revocation is public, so it names no contract.
-            None | Some(Replacement::Sale { .. }) if case.certificate.is_some() => {
+            None | Some(Replacement::Sale { .. }) if case.certificate().is_some() => {
                 "the exporter cancelled the sale".to_owned()
             }
             None => "the sale was cancelled".to_owned(),
@@ -165,7 +165,7 @@ impl SaleStore {
         case: &mut Case,
         ends_sale: bool,
     ) -> Result<Option<AuditEvent>, Error> {
-        let event = match case.certificate {
+        let event = match case.certificate() {
             _ if case.state.is_closed() => {
                 (ends_sale && !case.is_sale_cancelled).then(|| AuditEvent::new("SALE_CANCELLED"))
             }

@@ -277,7 +277,7 @@ impl Worker {
 
             // The time from submission to certificate goes into a metric, once for each case.
             let case = &tracked.case;
-            if case.certified_at.is_none()
+            if case.certified_at().is_none()
                 && let Some(submitted_at) = case.submitted_at
             {
                 clearing_times.insert(case.id, signed.issued.issued_at - submitted_at);

@@ -91,7 +91,7 @@ impl Worker {
             ("INSPECTION_TO_CONFIRM", inspection)
         };
 
-        let Some(certificate) = case.certificate.filter(|_| case.is_certified()) else {
+        let Some(certificate) = case.certificate().filter(|_| case.is_certified()) else {
             return Ok(());
         };
 
@@ -139,7 +139,7 @@ impl Worker {
         judged: &Case,
         change: CertificateChange<'_>,
     ) -> Result<(), Error> {
-        let Some(id) = judged.certificate else {
+        let Some(id) = judged.certificate() else {
             return Ok(());
         };
         let stamp = CaseStamp::of(judged);

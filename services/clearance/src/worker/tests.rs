@@ -29,7 +29,7 @@ use crate::domain::cases::{Case, Event, State};
 use crate::domain::certificates::certificate::{CertificateState, Reservation};
 use crate::error::Error;
 use crate::peers::Peers;
-use crate::samples::sample_case;
+use crate::samples::{sample_case, sample_certification};
 use crate::services::Services;
 
 /// A worker without running tasks, whose peers do not answer.
@@ -131,8 +131,7 @@ async fn revoked_certificate_needs_no_inspection_confirmation() {
     let worker = idle_worker().await;
     let certified = Case {
         state: State::Certified,
-        certificate: Some(Uuid::nil()),
-        certificate_until: Some(noon()),
+        certification: Some(sample_certification(Uuid::nil(), noon())),
         ..sample_case()
     };
     let (claim, tracked) = store_and_claim(&worker, &certified).await;
@@ -205,8 +204,7 @@ async fn late_review_does_not_undo_a_reinstatement() {
     let worker = idle_worker().await;
     let reinstated = Case {
         state: State::Certified,
-        certificate: Some(Uuid::nil()),
-        certificate_until: Some(noon()),
+        certification: Some(sample_certification(Uuid::nil(), noon())),
         ..sample_case()
     };
     let (claim, _) = store_and_claim(&worker, &reinstated).await;

@@ -74,7 +74,9 @@ pub fn find_ban_overridden_without_authority(
     // Only earlier releases stored an officer's decision without a `decider`.
     let is_by_officers_of_earlier_release =
         decision.decided_by != ENGINE && decision.decider.is_none();
-    if case.certificate.is_some() || !is_by_officers_of_earlier_release || !decision.has_legal_ban()
+    if case.certificate().is_some()
+        || !is_by_officers_of_earlier_release
+        || !decision.has_legal_ban()
     {
         return None;
     }

@@ -1,6 +1,7 @@
 //! The case of one vehicle and one destination: the aggregate that every write loads, changes and stores.
 
 mod agents;
+mod certification;
 mod customs_values;
 mod disputes;
 mod expiry;
@@ -32,6 +33,7 @@ use super::sources::{ExportStep, Provenance};
 use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
 use super::verdict::EvidenceOrigin;
 pub use agents::{MandateHistory, MandateState};
+pub use certification::Certification;
 pub use expiry::ExpiryLimit;
 pub use steps::PermissionObstacle;
 pub use suspension::Suspension;
@@ -213,12 +215,8 @@ pub struct Case {
     pub batch: Option<Uuid>,
     /// The official licence.
     pub licence: Option<Licence>,
-    /// The live certificate.
-    pub certificate: Option<Uuid>,
-    /// Time when the certificate expires.
-    pub certificate_until: Option<OffsetDateTime>,
-    /// Limit that sets the certificate's last day; `None` for certificates issued before this field existed.
-    pub certificate_limit: Option<ExpiryLimit>,
+    /// Its latest certificate.
+    pub certification: Option<Certification>,
     /// How far the car has come, from the reservation of its certificate to its deregistration.
     pub way_out: WayOut,
     /// True if the exporter cancelled the sale, or moved the car to another. The case is then closed.
@@ -259,8 +257,6 @@ pub struct Case {
     pub submitted_on: Option<Date>,
     /// Date in China when the licence batch was submitted. Replaces the planned application date.
     pub applied_on: Option<Date>,
-    /// When it was certified.
-    pub certified_at: Option<OffsetDateTime>,
     /// Vehicle data for the licence schedule, the certificate and statistics.
     pub vehicle: Option<VehicleSummary>,
     /// Version, increased by one with each event.
@@ -310,9 +306,7 @@ impl Case {
             decision: None,
             batch: None,
             licence: None,
-            certificate: None,
-            certificate_until: None,
-            certificate_limit: None,
+            certification: None,
             way_out: WayOut::default(),
             is_sale_cancelled: false,
             retry_wait: None,
@@ -333,7 +327,6 @@ impl Case {
             submitted_at: None,
             submitted_on: None,
             applied_on: None,
-            certified_at: None,
             vehicle: None,
             version: 0,
             offices: Vec::new(),
@@ -395,7 +388,7 @@ impl Case {
                 self.override_proposal = None;
                 self.round += 1;
             }
-            Event::Invalidate => self.certificate = None,
+            Event::Invalidate => self.record_revocation(),
             Event::Consume => self.way_out.use_certificate(),
             Event::UndoUse => self.way_out.undo_use(),
             _ => {}
@@ -445,7 +438,7 @@ impl Case {
                 retry.or(Some(self.updated_at))
             }
             State::Parked => retry,
-            State::Certified => self.certificate_until,
+            State::Certified => self.certificate_until(),
             State::Reserved if !self.way_out.is_certificate_used() => self.way_out.reserved_until(),
             State::Reserved | State::Exited => self.way_out.remind_at(),
             _ => None,

@@ -293,7 +293,7 @@ fn find_car_unlike_its_application(
     case: &Case,
     current: Option<&VehicleSummary>,
 ) -> Option<Objection> {
-    if case.batch.is_none() || case.certificate.is_some() {
+    if case.batch.is_none() || case.certificate().is_some() {
         return None;
     }
 

@@ -125,7 +125,7 @@ pub fn blockers_for_case(
 ) -> Vec<ExportBlocker> {
     stop_orders
         .iter()
-        .filter(|stop_order| !stop_order.inherited || case.certificate.is_none())
+        .filter(|stop_order| !stop_order.inherited || case.certificate().is_none())
         .filter(|stop_order| !stop_order.awaits_confirmation_in(case))
         .filter_map(|stop_order| stop_order.to_blocker(tenant, case.vin))
         .collect()

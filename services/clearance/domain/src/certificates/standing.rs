@@ -97,7 +97,7 @@ pub fn find_standing(input: StandingInput<'_>) -> Standing {
         }
         State::Certified | State::Reserved => {
             let expiry = case
-                .certificate_until
+                .certificate_until()
                 .filter(|_| !case.way_out.is_certificate_used());
             match compare_with_certificate(input, verdict) {
                 // A banned car must not be valid again when the clock is corrected.

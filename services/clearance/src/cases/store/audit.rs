@@ -38,7 +38,7 @@ struct CaseVersion<'a> {
 
 impl CaseVersion<'_> {
     fn certificate(&self) -> Option<Uuid> {
-        self.line.event.certificate.or(self.case.certificate)
+        self.line.event.certificate.or(self.case.certificate())
     }
 
     fn certificate_state(&self) -> Option<&'static str> {

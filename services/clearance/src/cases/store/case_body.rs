@@ -56,7 +56,7 @@ impl<'a> SqlVisibleFields<'a> {
         Self {
             packed: true,
             is_sale_cancelled: case.is_sale_cancelled,
-            certificate: case.certificate,
+            certificate: case.certificate(),
             applied_on: case.applied_on,
             reference: &case.reference,
             agent: case.agent.as_deref(),

@@ -385,7 +385,7 @@ fn due_time_columns<'a>(cases: impl Iterator<Item = &'a CaseWrite<'a>> + Clone) 
 }
 
 fn seconds_to_certificate(case: &Case) -> Option<i64> {
-    let (from, to) = case.submitted_at.zip(case.certified_at)?;
+    let (from, to) = case.submitted_at.zip(case.certified_at())?;
     Some((to - from).whole_seconds())
 }
 

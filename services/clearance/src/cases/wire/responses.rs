@@ -2,11 +2,10 @@
 
 use std::fmt::Display;
 
-use time::Duration;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_rpc::wire;
-use tongguan_vocabulary::{StreamCursor, day_in_china};
+use tongguan_vocabulary::StreamCursor;
 
 use super::decisions::encode_decision;
 use super::documents::encode_document;
@@ -67,17 +66,16 @@ pub(crate) fn encode_case(case: Case) -> pb::Case {
     let next = case.allowed_next_steps().map(encode_transition).collect();
     let mandates = case.list_mandates().map(encode_mandate).collect();
     let suspended_because = text_or_empty(case.suspended_because());
-    let end = case.certificate.and(case.certificate_until).map(|until| {
-        // The certificate expires at midnight after its last day.
-        let last = day_in_china(until - Duration::SECOND);
-        pb::CertificateEnd {
-            last_day: encode_day(Some(last)),
+    let certificate = case.certificate();
+    let end = certificate
+        .and(case.certificate_last_day())
+        .map(|last_day| pb::CertificateEnd {
+            last_day: encode_day(Some(last_day)),
             limit: case
-                .certificate_limit
+                .certificate_limit()
                 .map_or_default(encode_expiry_limit)
                 .into(),
-        }
-    });
+        });
 
     pb::Case {
         missed_last_day: case.missed_last_day().is_some(),
@@ -97,7 +95,7 @@ pub(crate) fn encode_case(case: Case) -> pb::Case {
         steps: case.steps.into_iter().map(encode_step).collect(),
         batch_id: text_or_empty(case.batch),
         licence_number: case.licence.map_or_default(|licence| licence.number),
-        certificate_id: text_or_empty(case.certificate),
+        certificate_id: text_or_empty(certificate),
         certificate_used: case.way_out.is_certificate_used(),
         warnings: Vec::new(),
         exit_reported_afterwards: case.way_out.is_exit_reported_afterwards(),

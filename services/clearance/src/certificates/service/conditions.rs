@@ -134,7 +134,7 @@ impl Certificates {
         tenant: &Tenant,
         case: &Case,
     ) -> Result<Caveats, Error> {
-        let Some(id) = case.certificate else {
+        let Some(id) = case.certificate() else {
             return Ok(Caveats::default());
         };
         match self.store.find_certificate(tenant, id).await? {

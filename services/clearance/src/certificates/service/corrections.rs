@@ -88,7 +88,7 @@ impl Certificates {
             let is_past_use = case.state != State::Reserved || issued.recorded_arrival().is_some();
             if may_annul
                 && is_past_use
-                && case.certificate == Some(issued.id)
+                && case.certificate() == Some(issued.id)
                 && case.annul_export()
             {
                 issued.state = CertificateState::revoked(&reason, context.at);

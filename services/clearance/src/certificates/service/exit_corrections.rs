@@ -85,7 +85,7 @@ impl Certificates {
         day: Date,
     ) -> Result<(), Error> {
         let certified_on = case
-            .certified_at
+            .certified_at()
             .map(|at| (day_in_china(at), "it was certified"));
         check_event_date(day, certified_on, self.clock.today_in_china())?;
 
@@ -134,7 +134,7 @@ impl Certificates {
 
         let certificate = read_case()
             .await?
-            .certificate
+            .certificate()
             .ok_or(Error::NoRecordedExit)?;
         let check = |case: &Case| {
             case.way_out.exit().ok_or(Error::NoRecordedExit)?;

@@ -82,7 +82,7 @@ impl Certificates {
         number: &str,
     ) -> Result<bool, Error> {
         let case = self.case_store.find_case(&caller.tenant, case_id).await?;
-        let Some(certificate_id) = case.and_then(|case| case.certificate) else {
+        let Some(certificate_id) = case.and_then(|case| case.certificate()) else {
             return Ok(false);
         };
 

@@ -15,8 +15,6 @@ use crate::cases::store::AuditEvent;
 use crate::cases::store::SavedCertificate;
 use crate::certificates::keys::IssuerKey;
 use crate::certificates::store::{IssuedCertificate, SignedCertificate};
-use crate::domain::cases::calendar::end_of_day_in_china;
-use crate::domain::cases::case::ExpiryLimit;
 use crate::domain::cases::decision::RulePackReference;
 use crate::domain::cases::judgement::Approval;
 use crate::domain::cases::verdict::{EvidenceOrigin, MarketOutcome};
@@ -186,16 +184,7 @@ impl Certificates {
         event: Event,
         case: &mut Case,
     ) -> Result<AuditEvent, Error> {
-        case.apply_event(event)?;
-        case.certificate = Some(issued.id);
-        case.certificate_until = Some(issued.expires_at);
-
-        // If the certificate does not end at the case's earliest limit, an officer chose its last day.
-        let limit = case
-            .certificate_expiry_day_and_limit()
-            .filter(|(last, _)| end_of_day_in_china(*last) == issued.expires_at);
-        case.certificate_limit = Some(limit.map_or(ExpiryLimit::Officer, |(_, limit)| limit));
-        case.certified_at = case.certified_at.or(Some(issued.issued_at));
+        case.record_certificate(event, issued.id, issued.issued_at, issued.expires_at)?;
 
         let kind = if event == Event::Amend {
             "CERTIFICATE_AMENDED"

@@ -33,7 +33,7 @@ impl Certificates {
         self.issuer.ensure_signing_not_blocked()?;
 
         let certified_on = case
-            .certified_at
+            .certified_at()
             .map(|at| (day_in_china(at), "it was certified"));
         check_event_date(exit.date, certified_on, self.clock.today_in_china())?;
         if let Some(last_day) = case.certificate_last_day().filter(|day| *day < exit.date) {

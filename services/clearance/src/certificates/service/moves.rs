@@ -139,7 +139,7 @@ impl Mover<'_> {
         // The exit may be dated before the certificate's use, because a use that was checked
         // offline is recorded after the car left.
         let earliest_day = case
-            .certified_at
+            .certified_at()
             .map(|at| (day_in_china(at), "it was certified"));
         check_event_date(exit.date, earliest_day, day_in_china(self.at))?;
 

@@ -101,7 +101,7 @@ impl Certificates {
         background: Option<&Background>,
     ) -> Result<PrintDetails<'static>, Error> {
         let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
-        let limit = case.and_then(|case| case.certificate_limit);
+        let limit = case.and_then(|case| case.certificate_limit());
         let odometer =
             case.and_then(|case| case.decision.as_ref()?.facts.get(Fact::OdometerKm.name()));
 

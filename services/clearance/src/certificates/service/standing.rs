@@ -110,7 +110,7 @@ impl CertifiedCar {
     /// True until the certificate has ended, or the exit is recorded.
     fn is_in_force(&self, now: OffsetDateTime) -> bool {
         self.case.is_certified()
-            && self.case.certificate == Some(self.issued.id)
+            && self.case.certificate() == Some(self.issued.id)
             && (self.case.way_out.is_certificate_used() || now < self.issued.expires_at)
     }
 

@@ -42,7 +42,7 @@ impl Certificates {
                 }
                 issued.state = CertificateState::revoked(REVOKED_BECAUSE, context.at);
                 // Otherwise a late exit could still use an expired certificate.
-                case.certificate = None;
+                case.record_revocation();
                 event = event.with_certificate(issued.id);
             }
             if case.batch == Some(batch) && !is_closed {

@@ -67,7 +67,7 @@ impl CertificateStore {
             for mut tracked in lock_cases(tx, tenant, &cases, &[]).await? {
                 // A case that left the licence still has a line in its batch.
                 let licensed = tracked.case.batch == case.case.batch;
-                let Some(certificate) = tracked.case.certificate.filter(|_| licensed) else {
+                let Some(certificate) = tracked.case.certificate().filter(|_| licensed) else {
                     continue;
                 };
 
@@ -137,7 +137,7 @@ impl CertificateStore {
             for mut tracked in cases {
                 let case = &mut tracked.case;
                 let holds_licence = case.batch == Some(id);
-                let mut issued = match case.certificate.filter(|_| holds_licence) {
+                let mut issued = match case.certificate().filter(|_| holds_licence) {
                     Some(certificate) => {
                         certificates::read_certificate(tx, tenant, certificate).await?
                     }

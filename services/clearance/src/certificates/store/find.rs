@@ -56,7 +56,7 @@ impl CertificateStore {
     ) -> Result<BTreeMap<Uuid, IssuedCertificate>> {
         let wanted: BTreeMap<Uuid, Uuid> = cases
             .iter()
-            .filter_map(|case| Some((case.id, case.certificate?)))
+            .filter_map(|case| Some((case.id, case.certificate()?)))
             .collect();
         let case_ids: Vec<Uuid> = wanted.keys().copied().collect();
 

@@ -186,7 +186,7 @@ pub(crate) fn take_last_certificate(
     certificates: &mut Vec<IssuedCertificate>,
     case: &Case,
 ) -> Option<IssuedCertificate> {
-    let is_candidate = |issued: &IssuedCertificate| match case.certificate {
+    let is_candidate = |issued: &IssuedCertificate| match case.certificate() {
         Some(id) => issued.id == id,
         None => issued.case == case.id && case.state.is_closed(),
     };

@@ -44,7 +44,7 @@ impl SupervisionStore {
     ) -> Result<Case, Error> {
         answer_once!("change", self.db, idempotency, |tx| {
             let mut tracked = lock_case(tx, &context.tenant, id).await?;
-            let mut certificate = match tracked.case.certificate {
+            let mut certificate = match tracked.case.certificate() {
                 Some(certificate) => read_certificate(tx, &context.tenant, certificate).await?,
                 None => None,
             };

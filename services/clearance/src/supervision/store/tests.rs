@@ -10,6 +10,7 @@ use crate::cases::store::subscribers::Subscription;
 use crate::cases::store::tests::{VIN, change_context, no_idempotency_key, sample_case};
 use crate::cases::store::{CaseStore, ChangeContext};
 use crate::domain::cases::Case;
+use crate::samples::sample_certification;
 
 on_every_database! { crate::migrations();
     office_with_a_domestic_and_a_foreign_subscription_gets_each_event_once,
@@ -38,7 +39,7 @@ async fn office_with_a_domestic_and_a_foreign_subscription_gets_each_event_once(
     }
 
     let certified = Case {
-        certificate: Some(Uuid::from_u128(9)),
+        certification: Some(sample_certification(Uuid::from_u128(9), noon())),
         ..sample_case(1, VIN)
     };
     store

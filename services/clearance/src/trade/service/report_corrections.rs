@@ -18,7 +18,8 @@ use crate::error::Error;
 fn certificate_with_other_licence(case: &Case, number: &str) -> Option<Uuid> {
     let has_ended = matches!(case.state, State::Invalidated | State::Expired);
     let has_other_number = case.licence.as_ref()?.number != number;
-    case.certificate.filter(|_| has_other_number && !has_ended)
+    case.certificate()
+        .filter(|_| has_other_number && !has_ended)
 }
 
 impl Trade {
@@ -172,7 +173,7 @@ impl Trade {
         let (exit, certificate_id) = case
             .way_out
             .exit()
-            .zip(case.certificate)
+            .zip(case.certificate())
             .ok_or(CertificateRefusal::NotUsed)?;
         if exit.declaration == number {
             return Ok(());
@@ -203,7 +204,7 @@ impl Trade {
         for id in ids {
             let used = cars.get_as_exporter(id).map(|car| {
                 car.case
-                    .certificate
+                    .certificate()
                     .filter(|_| car.case.way_out.is_certificate_used())
             });
             let outcome = match used {

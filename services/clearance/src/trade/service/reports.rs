@@ -230,7 +230,7 @@ impl Trade {
         let has_lapsed = case.lapsed_certificate(self.clock.now()).is_some();
         if !case.way_out.is_certificate_used() && !has_lapsed {
             // A refused report must leave the certificate unused.
-            let certified = case.certified_at;
+            let certified = case.certified_at();
             let first_day = certified.map(|at| (day_in_china(at), "it was certified"));
             check_event_date(exit.date, first_day, self.clock.today_in_china())?;
             self.reserve_and_consume_certificate(caller, case, &exit.declaration)
@@ -254,7 +254,7 @@ impl Trade {
         case: &Case,
         declaration: &str,
     ) -> Result<(), Error> {
-        let Some(certificate_id) = case.certificate else {
+        let Some(certificate_id) = case.certificate() else {
             // Without a certificate the call always fails. The state chart's error comes first, because it lists the allowed
             // steps.
             state_chart::next_state(case.state, case.history(), Event::Exit)?;

@@ -262,7 +262,7 @@ impl Trade {
             if case.can_be_submitted() || case.state == State::Ready || options.with_tasks {
                 vins_to_look_up.push(case.vin);
             }
-            if case.certified_at.is_some() {
+            if case.certified_at().is_some() {
                 certified.push(case.clone());
             }
             if case.state == State::Expired {

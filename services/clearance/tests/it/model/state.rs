@@ -163,7 +163,7 @@ impl Hash for ModelState {
         (
             case.state,
             case.round,
-            case.certificate,
+            case.certificate(),
             case.way_out.is_certificate_used(),
         )
             .hash(state);

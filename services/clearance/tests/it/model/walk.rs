@@ -48,7 +48,7 @@ pub(super) fn find_broken_invariants(case: &Case) -> Vec<&'static str> {
     );
     check(
         "I2: no certificate without a licence",
-        case.certificate.is_none() || case.licence.is_some(),
+        case.certificate().is_none() || case.licence.is_some(),
     );
     check(
         "I11: every parked case has a timer",
@@ -64,11 +64,11 @@ pub(super) fn find_broken_invariants(case: &Case) -> Vec<&'static str> {
     );
     check(
         "a certified case names its certificate",
-        !matches!(case.state, State::Certified | State::Reserved) || case.certificate.is_some(),
+        !matches!(case.state, State::Certified | State::Reserved) || case.certificate().is_some(),
     );
     check(
         "an invalidated case has no live certificate",
-        case.state != State::Invalidated || case.certificate.is_none(),
+        case.state != State::Invalidated || case.certificate().is_none(),
     );
     broken
 }
@@ -86,6 +86,9 @@ fn apply_event(case: &mut Case, event: Event) -> bool {
     };
     let now = case.updated_at;
     let applied = match event {
+        Event::Certified | Event::Amend => {
+            case.record_certificate(event, Uuid::from_u128(7), now, now)
+        }
         Event::Consume => case.record_certificate_use(&[], now),
         Event::Exit => case.record_exit(exit, &[], now),
         Event::Deregister => case.deregister(exit.date),
@@ -121,7 +124,6 @@ fn apply_event(case: &mut Case, event: Event) -> bool {
                 office: None,
             });
         }
-        Event::Certified | Event::Amend => case.certificate = Some(Uuid::from_u128(7)),
         _ => {}
     }
     true

@@ -57,10 +57,7 @@ impl Case {
             licence: _,
             submitted_on: _,
             applied_on: _,
-            certificate: _,
-            certificate_until: _,
-            certificate_limit: _,
-            certified_at: _,
+            certification: _,
             // The store itself keeps a car from leaving twice.
             by_authority: _,
             way_out: _,

@@ -35,7 +35,7 @@ impl Case {
         }
 
         self.state = State::Invalidated;
-        self.certificate = None;
+        self.record_revocation();
         self.inspection_to_confirm.clear();
         self.way_out.undo_use();
         true

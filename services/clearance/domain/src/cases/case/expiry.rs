@@ -91,17 +91,17 @@ impl Case {
 
     /// Last day of the latest certificate, which expires at the midnight after it.
     pub fn certificate_last_day(&self) -> Option<Date> {
-        let expires_at = self.certificate_until?;
+        let expires_at = self.certificate_until()?;
         Some(day_in_china(expires_at - Duration::SECOND))
     }
 
     /// The unused certificate that had expired by `now`, or that is suspended only because its last day to ship has passed.
     pub fn lapsed_certificate(&self, now: OffsetDateTime) -> Option<Uuid> {
-        let has_expired = self.certificate_until.is_some_and(|until| until <= now);
+        let has_expired = self.certificate_until().is_some_and(|until| until <= now);
         let has_lapsed = STATES_OF_LATE_EXIT.contains(&self.state)
             && !self.way_out.is_certificate_used()
             && (has_expired || self.missed_last_day().is_some());
-        self.certificate.filter(|_| has_lapsed)
+        self.certificate().filter(|_| has_lapsed)
     }
 
     /// Records that the car left while its certificate, which has expired since, was valid.

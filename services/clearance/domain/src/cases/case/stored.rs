@@ -13,8 +13,8 @@ use uuid::Uuid;
 
 use super::way_out::{Clearance, Deregistration, Progress, RecordedExit};
 use super::{
-    Case, CustomsValues, DeclaredFacts, ExpiryLimit, Exporter, Licence, MandateHistory,
-    OverrideProposal, RetryWait, Suspension, Trip, VehicleSummary, WayOut,
+    Case, Certification, CustomsValues, DeclaredFacts, ExpiryLimit, Exporter, Licence,
+    MandateHistory, OverrideProposal, RetryWait, Suspension, Trip, VehicleSummary, WayOut,
 };
 use crate::cases::blocker::ExportBlocker;
 use crate::cases::compliance::ComplianceStatus;
@@ -201,9 +201,9 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             decision: case.decision.as_ref().map(Cow::Borrowed),
             batch: case.batch,
             licence: case.licence.as_ref().map(Cow::Borrowed),
-            certificate: case.certificate,
-            certificate_until: case.certificate_until,
-            certificate_limit: case.certificate_limit,
+            certificate: case.certificate(),
+            certificate_until: case.certificate_until(),
+            certificate_limit: case.certificate_limit(),
             reserved_until: case.way_out.reserved_until(),
             is_certificate_used: case.way_out.is_certificate_used(),
             exit: case.way_out.exit().map(Cow::Borrowed),
@@ -234,7 +234,7 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             submitted_at: case.submitted_at,
             submitted_on: case.submitted_on,
             applied_on: case.applied_on,
-            certified_at: case.certified_at,
+            certified_at: case.certified_at(),
             vehicle: case.vehicle.as_ref().map(Cow::Borrowed),
             version: case.version,
             offices: Cow::Borrowed(&case.offices),
@@ -246,6 +246,7 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
 
 impl From<StoredCase<'_>> for Case {
     fn from(mut stored: StoredCase<'_>) -> Self {
+        let certification = stored.to_certification();
         let way_out = stored.take_way_out();
         let suspension = stored.take_suspension();
 
@@ -275,9 +276,7 @@ impl From<StoredCase<'_>> for Case {
             decision: stored.decision.map(Cow::into_owned),
             batch: stored.batch,
             licence: stored.licence.map(Cow::into_owned),
-            certificate: stored.certificate,
-            certificate_until: stored.certificate_until,
-            certificate_limit: stored.certificate_limit,
+            certification,
             way_out,
             is_sale_cancelled: stored.is_sale_cancelled,
             retry_wait: stored.retry_wait.map(Cow::into_owned),
@@ -298,7 +297,6 @@ impl From<StoredCase<'_>> for Case {
             submitted_at: stored.submitted_at,
             submitted_on: stored.submitted_on,
             applied_on: stored.applied_on,
-            certified_at: stored.certified_at,
             vehicle: stored.vehicle.map(Cow::into_owned),
             version: stored.version,
             offices: stored.offices.into_owned(),
@@ -309,6 +307,20 @@ impl From<StoredCase<'_>> for Case {
 }
 
 impl StoredCase<'_> {
+    /// A certificate without an expiry counts as expired.
+    fn to_certification(&self) -> Option<Certification> {
+        let was_certified = self.certificate.is_some()
+            || self.certificate_until.is_some()
+            || self.certified_at.is_some();
+
+        was_certified.then(|| Certification {
+            certificate: self.certificate,
+            expires_at: self.certificate_until.unwrap_or(self.updated_at),
+            limit: self.certificate_limit,
+            first_issued_at: self.certified_at.unwrap_or(self.created_at),
+        })
+    }
+
     /// A ban or a blocker suspends the decision, also without a sentence.
     fn take_suspension(&mut self) -> Option<Suspension> {
         let blockers = std::mem::take(&mut self.late_blockers).into_owned();
@@ -401,6 +413,24 @@ mod tests {
         assert_is_written_as_read(&[&used, &due, &exit()]);
         assert_is_written_as_read(&[&used, &done]);
         assert_is_written_as_read(&[&used, &done, &exit(), &late]);
+    }
+
+    #[test]
+    fn certification_is_written_as_it_was_read() {
+        let revoked = json!({ "certificate_until": NOON, "certified_at": NOON });
+        let live = json!({ "certificate": Uuid::nil() });
+        let limit = json!({ "certificate_limit": "MARKET" });
+
+        assert_is_written_as_read(&[&revoked]);
+        assert_is_written_as_read(&[&revoked, &live]);
+        assert_is_written_as_read(&[&revoked, &live, &limit]);
+    }
+
+    #[test]
+    fn certificate_without_an_expiry_counts_as_expired() {
+        let case = read_case(&[&json!({ "certificate": Uuid::nil(), "state": "CERTIFIED" })]);
+
+        assert_eq!(case.lapsed_certificate(NOON), Some(Uuid::nil()));
     }
 
     #[test]

@@ -11,10 +11,7 @@ impl Case {
     pub fn take_back_licence(&mut self) {
         self.state = State::Ready;
         self.licence = None;
-        self.certificate = None;
-        self.certificate_until = None;
-        self.certificate_limit = None;
-        self.certified_at = None;
+        self.certification = None;
         self.retry_wait = None;
         self.inspection_to_confirm.clear();
     }

@@ -24,7 +24,7 @@ impl CaseStamp {
         Self {
             id: case.id,
             round: case.round,
-            certificate: case.certificate,
+            certificate: case.certificate(),
             suspended_because: case.suspended_because().map(str::to_owned),
             version: case.version,
         }
@@ -34,7 +34,7 @@ impl CaseStamp {
     pub fn ensure_matches(&self, case: &Case) -> Result<(), StaleJudgement> {
         let matches = self.id == case.id
             && self.round == case.round
-            && self.certificate == case.certificate
+            && self.certificate == case.certificate()
             && self.suspended_because.as_deref() == case.suspended_because();
         matches.then_some(()).ok_or(StaleJudgement)
     }
@@ -108,11 +108,13 @@ impl Approval {
 
 #[cfg(test)]
 mod tests {
+    use time::OffsetDateTime;
+
     use super::*;
     use crate::cases::State;
     use crate::cases::decision::ChangeAfterDecision;
     use crate::cases::ground::Ground;
-    use crate::samples::sample_case;
+    use crate::samples::{sample_case, sample_certification};
 
     #[test]
     fn evidence_of_an_earlier_version_may_only_judge_a_valid_certificate() {
@@ -123,7 +125,10 @@ mod tests {
         };
         let valid = |version| Case {
             state: State::Certified,
-            certificate: Some(Uuid::nil()),
+            certification: Some(sample_certification(
+                Uuid::nil(),
+                OffsetDateTime::UNIX_EPOCH,
+            )),
             ..ready(version)
         };
         let suspended = |version| {

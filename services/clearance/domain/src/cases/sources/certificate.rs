@@ -64,7 +64,7 @@ pub fn certificate_sources(
     };
 
     // The case's use and exit belong to its current certificate, not to one that was replaced.
-    let is_current = case.certificate == Some(record.id);
+    let is_current = case.certificate() == Some(record.id);
     let mut sources = Sources {
         licence: record
             .licence_number

@@ -5,7 +5,7 @@ use time::macros::{date, datetime};
 
 use super::*;
 use crate::cases::case::Licence;
-use crate::samples::sample_case;
+use crate::samples::{sample_case, sample_certification};
 
 const NOW: OffsetDateTime = datetime!(2026-03-02 04:00 UTC);
 /// The first instant after 8 March in China.
@@ -21,7 +21,8 @@ fn case_in(state: State) -> Case {
     Case {
         state,
         licence: (state != State::Ready).then_some(licence),
-        certificate_until: (state == State::Certified).then_some(EXPIRY),
+        certification: (state == State::Certified)
+            .then(|| sample_certification(uuid::Uuid::nil(), EXPIRY)),
         ..sample_case()
     }
 }

@@ -278,7 +278,7 @@ pub(super) fn list_tasks_after_expiry(situation: TaskListInput<'_>) -> Vec<Task>
         .last_day_to_apply(situation.today)
         .filter(|day| *day >= situation.today);
     let mut tasks = vec![Task::to_do(TaskKind::Licence, TaskAction::SettleExpiry).due_on(last_day)];
-    if situation.case.certificate.is_some() {
+    if situation.case.certificate().is_some() {
         tasks.push(enter_exit_task(situation));
     }
     tasks

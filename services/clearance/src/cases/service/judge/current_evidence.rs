@@ -97,9 +97,9 @@ impl CurrentEvidence {
             .as_ref()
             .and_then(|vehicle| vehicle.report_until);
 
-        let has_same_report_end = case.certificate.is_some() || stored_report_end == report_end;
+        let has_same_report_end = case.certificate().is_some() || stored_report_end == report_end;
         // Only an issued certificate keeps the checks of its decision.
-        let has_same_checks = case.certificate.is_some() || decision.checks >= checks::VERSION;
+        let has_same_checks = case.certificate().is_some() || decision.checks >= checks::VERSION;
         let has_same_packs =
             !decision.packs.is_empty() && decision.packs.iter().all(is_still_in_force);
 

@@ -14,6 +14,7 @@ use crate::domain::certificates::certificate::CertificateState;
 use crate::domain::licences::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
 use crate::error::Error;
 use crate::licences::store::LicenceStore;
+use crate::samples::sample_certification;
 
 on_every_database! { crate::migrations();
     declaration_changes_skip_a_car_removed_from_the_licence,
@@ -71,7 +72,7 @@ fn licensed_batch() -> Batch {
 async fn store_case_with_used_certificate(store: &CaseStore, number: u32, batch: Option<Uuid>) {
     let case = Case {
         state: State::Reserved,
-        certificate: Some(numbered_id(number)),
+        certification: Some(sample_certification(numbered_id(number), noon())),
         batch,
         ..sample_case(number.into(), VINS[number as usize])
     }

@@ -10,7 +10,7 @@ use super::{CommitPart, DAY, ModelState, START};
 
 impl ModelState {
     pub(super) fn live_certificate(&self) -> Option<(u8, CertificateState)> {
-        let id = self.case.certificate?.as_u128() as u8;
+        let id = self.case.certificate()?.as_u128() as u8;
         let certificate_state = self.issued.get(&id)?.clone();
         Some((
             id,
@@ -104,14 +104,21 @@ impl ModelState {
         let Ok(superseded) = certificate_state.supersede(new) else {
             return false;
         };
-        if !self.try_event(Event::Amend) {
+        if !self.try_certify(Event::Amend, new) {
             return false;
         }
         self.allocated_ids += 1;
-        self.case_mut().certificate = Some(new);
         self.store_ended_certificate(old, superseded);
         self.issue(self.allocated_ids);
         self.commit_change()
+    }
+
+    /// Gives the case this certificate. Returns false if its state does not allow the event.
+    pub(super) fn try_certify(&mut self, event: Event, id: Uuid) -> bool {
+        let expires_at = START + Duration::days(30);
+        self.case_mut()
+            .record_certificate(event, id, START, expires_at)
+            .is_ok()
     }
 
     /// Issues a certificate with its entry in the log.

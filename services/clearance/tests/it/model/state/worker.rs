@@ -215,9 +215,9 @@ impl ModelState {
             self.sibling.issued += 1;
             self.append_log_entry(SIBLING_CERTIFICATE);
         }
-        if self.is_write_accepted(memory) && self.try_event(Event::Certified) {
-            self.case_mut().certificate = Some(Uuid::from_u128(id.into()));
-            self.case_mut().certificate_until = Some(START + Duration::days(30));
+        if self.is_write_accepted(memory)
+            && self.try_certify(Event::Certified, Uuid::from_u128(id.into()))
+        {
             self.issue(id);
             self.commit_change();
         }
