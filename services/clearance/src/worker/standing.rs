@@ -183,7 +183,8 @@ impl Worker {
             (StepKind::Rules, packs.as_str()),
         ];
 
-        case.compliance.clone_from(&evidence.compliance);
+        case.decision_records
+            .record_compliance(evidence.compliance.clone());
         let mut outputs = Vec::with_capacity(steps.len());
         for (kind, source_version) in steps {
             let input = evidence.input_json(kind, case);

@@ -269,7 +269,8 @@ impl CarHistory {
             .any(|settlement| !settlement.by_authority);
 
         let settled: Vec<String> = present
-            .blockers
+            .decision_records
+            .blockers()
             .iter()
             .filter(|blocker| self.is_settled(&self.identify_hold(present, &blocker.id)))
             .map(|blocker| blocker.id.clone())

@@ -3,6 +3,7 @@
 mod agents;
 mod certification;
 mod customs_values;
+mod decision_records;
 mod disputes;
 mod expiry;
 mod steps;
@@ -21,19 +22,17 @@ use tongguan_vocabulary::{Country, PartialDate, Tenant, Vin};
 use uuid::Uuid;
 
 pub use self::customs_values::CustomsValues;
-use super::blocker::ExportBlocker;
-use super::compliance::ComplianceStatus;
 use super::correction::{Correction, PastSubmission};
 use super::decision::{Decision, DecisionOutcome};
 use super::document::{Document, DocumentKind};
 use super::earlier_evidence::EarlierEvidence;
 use super::journal::JournalEntry;
-use super::own_records::ObsoleteScan;
-use super::sources::{ExportStep, Provenance};
+use super::sources::ExportStep;
 use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
 use super::verdict::EvidenceOrigin;
 pub use agents::{MandateHistory, MandateState};
 pub use certification::Certification;
+pub use decision_records::DecisionRecords;
 pub use expiry::ExpiryLimit;
 pub use steps::PermissionObstacle;
 pub use suspension::Suspension;
@@ -181,14 +180,8 @@ pub struct Case {
     pub mandate_history: MandateHistory,
     /// Mandates that wait for the exporter's confirmation, one for each agent. They are no documents of the case yet.
     pub waiting_mandates: Vec<Document>,
-    /// The exporter's recorded compliance status when the case was judged.
-    pub compliance: Option<ComplianceStatus>,
-    /// The bars that the company or the case admitted when the case was judged.
-    pub admitted_bars: DeclaredFacts,
-    /// Its scans of void or replaced papers when the case was judged.
-    pub obsolete_scans: Vec<ObsoleteScan>,
-    /// Stored files and the author of the compliance status when the case was judged; `None` if an older version judged it.
-    pub provenance: Option<Provenance>,
+    /// What the decision read from clearance's own records.
+    pub decision_records: DecisionRecords,
     /// Steps of the export that an officer of an authority recorded.
     pub by_authority: BTreeSet<ExportStep>,
     /// True if an office outside the tenant recorded the car's arrival abroad.
@@ -227,8 +220,6 @@ pub struct Case {
     pub override_proposal: Option<OverrideProposal>,
     /// Why the decision no longer holds.
     pub suspension: Option<Suspension>,
-    /// Stop orders, bans and alarms that stood against the car when the engine decided.
-    pub blockers: Vec<ExportBlocker>,
     /// Ids of the blockers that officers have waived for this case.
     pub waived_blockers: BTreeSet<String>,
     /// Values that changed after the car's first submission.
@@ -289,10 +280,7 @@ impl Case {
             agent: Some(String::new()),
             mandate_history: MandateHistory::default(),
             waiting_mandates: Vec::new(),
-            compliance: None,
-            admitted_bars: DeclaredFacts::new(),
-            obsolete_scans: Vec::new(),
-            provenance: None,
+            decision_records: DecisionRecords::default(),
             by_authority: BTreeSet::new(),
             has_attested_arrival: false,
             exporters_customs_values: None,
@@ -312,7 +300,6 @@ impl Case {
             retry_wait: None,
             override_proposal: None,
             suspension: None,
-            blockers: Vec::new(),
             waived_blockers: BTreeSet::new(),
             corrections: Vec::new(),
             past_submissions: Vec::new(),

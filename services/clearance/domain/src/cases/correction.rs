@@ -233,8 +233,8 @@ impl Case {
     /// own print do not count.
     pub fn has_file_other_than(&self, known_files: &BTreeSet<String>) -> bool {
         let shows_nothing = |index| {
-            self.provenance
-                .as_ref()
+            self.decision_records
+                .provenance()
                 .is_some_and(|provenance| provenance.shows_nothing(index))
         };
 

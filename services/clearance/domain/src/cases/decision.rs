@@ -348,7 +348,11 @@ pub fn decide_case(input: &DecisionInput<'_>) -> DecisionResult {
 /// Adds the reasons from the case's export blockers and changed values to a result, and makes its outcome stricter where they
 /// require it.
 pub fn add_blockers_and_corrections(result: &mut DecisionResult, case: &Case) {
-    let blockers = case.blockers.iter().map(|blocker| blocker.to_reason(case));
+    let blockers = case
+        .decision_records
+        .blockers()
+        .iter()
+        .map(|blocker| blocker.to_reason(case));
     let corrections = case.corrections.iter().filter_map(Correction::to_reason);
 
     for reason in blockers.chain(corrections) {

@@ -30,7 +30,7 @@ pub fn build_facts(
     let mut facts = FactCollector(evidence::facts_from_evidence(case.vin, gathered));
     add_trip_facts(&mut facts, case);
     add_exporter_facts(&mut facts, case, gathered.vehicle.as_ref());
-    if let Some(compliance) = &case.compliance {
+    if let Some(compliance) = case.decision_records.compliance() {
         add_compliance_facts(&mut facts, compliance);
     }
 
@@ -59,7 +59,7 @@ pub fn build_facts(
 
 /// Puts the bars that the exporter admits over milder values of any source.
 fn add_admitted_bars(facts: &mut FactMap, case: &Case) {
-    for (fact, value) in &case.admitted_bars {
+    for (fact, value) in case.decision_records.admitted_bars() {
         let recorded = facts
             .get(fact)
             .and_then(|recorded| weigh_bar(fact, recorded));
@@ -67,7 +67,11 @@ fn add_admitted_bars(facts: &mut FactMap, case: &Case) {
             facts.insert(fact.clone(), value.clone());
         }
     }
-    if case.admitted_bars.contains_key(Fact::Stolen.name()) {
+    if case
+        .decision_records
+        .admitted_bars()
+        .contains_key(Fact::Stolen.name())
+    {
         evidence::add_export_prohibition(facts, "obtained_by_crime");
     }
 }
@@ -140,7 +144,7 @@ fn add_exporter_facts(facts: &mut FactCollector, case: &Case, vehicle: Option<&V
     // The registry keeps the filing's end as of the transfer, so the exporter may state a later, renewed one. An officer's record
     // overrides both.
     let end_stated_by_exporter = case.exporter.filing_valid_until.map(PartialDate::from);
-    let compliance = case.compliance.as_ref();
+    let compliance = case.decision_records.compliance();
     let official_end = compliance.and_then(|compliance| compliance.filing_valid_until);
     let latest_unofficial = [end_in_registry, end_stated_by_exporter]
         .into_iter()

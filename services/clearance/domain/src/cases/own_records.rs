@@ -69,11 +69,11 @@ impl OwnRecords {
 
         is_for_day
             && !case.has_unjudged_trip
-            && *compliance == case.compliance
-            && *admitted_bars == case.admitted_bars
+            && compliance.as_ref() == case.decision_records.compliance()
+            && admitted_bars == case.decision_records.admitted_bars()
             && planned_trip.is_none()
             && changed_buyer_facts.is_empty()
-            && *obsolete_scans == case.obsolete_scans
+            && obsolete_scans == case.decision_records.obsolete_scans()
             && (!needs_files || case.needs_files())
             && blockers
                 .iter()
@@ -83,20 +83,15 @@ impl OwnRecords {
 
     /// True if the exporter's standing or the buyer is not what the case has.
     pub fn has_other_parties(&self, case: &Case) -> bool {
-        self.compliance != case.compliance
-            || self.admitted_bars != case.admitted_bars
+        self.compliance.as_ref() != case.decision_records.compliance()
+            || self.admitted_bars != *case.decision_records.admitted_bars()
             || !self.changed_buyer_facts.is_empty()
     }
 
     /// Gives a case the records that its decision reads. The case stores them, so that the decision
     /// can be replayed.
     pub fn copy_into(&self, case: &mut Case) {
-        case.compliance.clone_from(&self.compliance);
-        case.admitted_bars.clone_from(&self.admitted_bars);
-        case.obsolete_scans.clone_from(&self.obsolete_scans);
-        if self.needs_files != case.needs_files() {
-            case.provenance.get_or_insert_default().needs_files = self.needs_files;
-        }
+        case.decision_records.update_from(self);
         case.declared.extend(self.changed_buyer_facts.clone());
     }
 }

@@ -146,7 +146,8 @@ impl Case {
 
     /// True if the document's file is stored, and is neither blank nor our own print.
     pub(super) fn has_usable_file(&self, document: &Document) -> bool {
-        self.provenance
+        self.decision_records
+            .provenance()
             .iter()
             .flat_map(|provenance| &provenance.uploaded_documents)
             .filter_map(|index| self.documents.get(*index))

@@ -84,8 +84,8 @@ pub struct Provenance {
 impl Case {
     /// True if the case is judged by the rule that documents count only with their files.
     pub fn needs_files(&self) -> bool {
-        self.provenance
-            .as_ref()
+        self.decision_records
+            .provenance()
             .is_some_and(|provenance| provenance.needs_files)
     }
 }
@@ -171,7 +171,7 @@ pub(super) fn add_source_level_facts(
     gathered: &GatheredEvidence,
     reconciliation: &Reconciliation,
 ) {
-    if case.provenance.is_none() {
+    if case.decision_records.provenance().is_none() {
         return;
     }
 

@@ -282,7 +282,8 @@ impl<'a> DecidingOfficers<'a> {
     /// The car's blockers that no officer has waived. Stop orders are read from `context`, because one may be newer than the
     /// decision.
     fn unwaived_blockers(&self, case: &Case, context: &DecisionContext) -> Vec<ExportBlocker> {
-        case.blockers
+        case.decision_records
+            .blockers()
             .iter()
             .chain(case.late_blockers())
             .filter(|blocker| !blocker.is_stop)

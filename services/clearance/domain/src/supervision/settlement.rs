@@ -117,7 +117,11 @@ pub fn reopen_entry(
     };
     // The officer who decides a waiting case sees the entry again, if the decision names it.
     let is_in_decision = match entry.waived_blocker() {
-        Some(id) => case.blockers.iter().any(|blocker| blocker.id == id),
+        Some(id) => case
+            .decision_records
+            .blockers()
+            .iter()
+            .any(|blocker| blocker.id == id),
         None => !case.earlier_evidence.settled.contains(&entry.id),
     };
     if case.can_be_submitted() && is_in_decision {

@@ -75,7 +75,7 @@ impl TradeData {
                 let name = name_fact(fact, language);
                 let [entered, counting] =
                     [value, counting].map(|value| describe_value(fact, value, language));
-                if case.admitted_bars.contains_key(fact) {
+                if case.decision_records.admitted_bars().contains_key(fact) {
                     text!(
                         language,
                         "licence-fact-admitted",

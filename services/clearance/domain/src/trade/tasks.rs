@@ -324,9 +324,9 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
         && !stored.has_unjudged_trip
         && stored.trip == current.trip
         && stored.declared == current.declared
-        && stored.compliance == current.compliance
-        && stored.admitted_bars == current.admitted_bars
-        && stored.obsolete_scans == current.obsolete_scans;
+        && stored
+            .decision_records
+            .has_same_exporter_records(&current.decision_records);
     // Version 0 stands for a vehicle that is not in the registry.
     let has_same_vehicle =
         vehicle.map_or(0, |vehicle| vehicle.version) == decision.reconciliation.vehicle_version;

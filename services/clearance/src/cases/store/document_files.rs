@@ -376,7 +376,7 @@ impl DocumentFileStore {
                 case.current_documents()
                     .map(|document| document.sha256.as_str()),
             );
-            if case.compliance.is_some() && !tenant.is_sandbox() {
+            if case.decision_records.compliance().is_some() && !tenant.is_sandbox() {
                 exporters_with_status.insert(case.exporter.code.as_str());
             }
         }
@@ -402,7 +402,7 @@ impl DocumentFileStore {
                     add_file_to_provenance(&mut provenance, index, file);
                 }
             }
-            case.provenance = Some(provenance);
+            case.decision_records.record_provenance(provenance);
         }
         Ok(files)
     }

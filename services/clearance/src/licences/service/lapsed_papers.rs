@@ -36,7 +36,7 @@ impl Licences {
             }
             for scan in scans
                 .iter()
-                .filter(|scan| !case.obsolete_scans.contains(scan))
+                .filter(|scan| !case.decision_records.obsolete_scans().contains(scan))
             {
                 let state = if scan.is_void { "void" } else { "replaced" };
                 lapsed.push(format!("the signed {} of case {id} is {state}", scan.code));

@@ -63,7 +63,7 @@ impl StoredSales {
                 contract: contracts.get(&case.id).map_or_default(Into::into),
                 obsolete_scans: obsolete_scans
                     .remove(&case.id)
-                    .unwrap_or_else(|| case.obsolete_scans.clone()),
+                    .unwrap_or_else(|| case.decision_records.obsolete_scans().to_vec()),
             }
         };
         Ok(cases.iter().map(to_terms).collect())
@@ -89,7 +89,7 @@ impl StoredSales {
         let mut changed = BTreeMap::new();
         for case in before_application {
             let scans = attached.list_obsolete_scans(case);
-            if scans == case.obsolete_scans {
+            if scans == case.decision_records.obsolete_scans() {
                 continue;
             }
             if let Some(id) = case.batch.filter(|id| !batches.contains_key(id)) {

@@ -577,11 +577,11 @@ impl Trade {
             .await?;
 
         // Blockers and corrections belong to the last decision. The next submission finds them anew.
-        let without_blockers = Case {
-            blockers: Vec::new(),
-            corrections: Vec::new(),
-            ..case.clone()
-        };
+        let mut without_blockers = case.clone();
+        without_blockers
+            .decision_records
+            .record_blockers(Vec::new());
+        without_blockers.corrections.clear();
         let result = decide_case(&DecisionInput {
             case: &without_blockers,
             gathered: &gathered,

@@ -146,7 +146,8 @@ fn decide_submitted_case(
     by_rules: DecisionOutcome,
 ) -> Option<()> {
     case.apply_event(Event::GatherStarted).ok()?;
-    case.blockers = stop_order::blockers_for_case(stop_orders, tenant, case);
+    let blockers = stop_order::blockers_for_case(stop_orders, tenant, case);
+    case.decision_records.record_blockers(blockers);
 
     let mut result = DecisionResult {
         apply_by: None,

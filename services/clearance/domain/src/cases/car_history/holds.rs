@@ -56,7 +56,7 @@ impl CarHistory {
         // Another tenant's case may know of a difference under an earlier VIN, which only that tenant can follow.
         let inherited = self
             .all_cases(present)
-            .flat_map(|known| &known.case.blockers)
+            .flat_map(|known| known.case.decision_records.blockers())
             .filter(|blocker| blocker.is_customs_difference())
             .map(|blocker| blocker.id.clone());
         let mut alarms: Vec<String> = self

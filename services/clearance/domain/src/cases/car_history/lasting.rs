@@ -27,7 +27,7 @@ impl Case {
             former_vins,
             earlier_evidence,
             suspension,
-            blockers,
+            decision_records,
             // These waive nothing in another case. They show who has won a dispute about the car.
             waived_blockers,
             // Each submission derives these anew.
@@ -36,10 +36,6 @@ impl Case {
             low_mileages: _,
             has_new_meter: _,
             is_self_settled: _,
-            compliance: _,
-            admitted_bars: _,
-            obsolete_scans: _,
-            provenance: _,
             // Officers' answers and agents' mandates hold for one case. A proposed refusal is also a stop order, which follows the car.
             override_proposal: _,
             accepted_change: _,
@@ -76,7 +72,7 @@ impl Case {
             round,
             decision,
             suspension: suspension.and_then(Suspension::into_history),
-            blockers,
+            decision_records: decision_records.into_history(),
             waived_blockers,
             corrections,
             past_submissions,

@@ -325,7 +325,8 @@ impl CarHistory {
                 )
             });
         let inherited = case
-            .blockers
+            .decision_records
+            .blockers()
             .iter()
             .filter(|blocker| blocker.is_customs_difference())
             .map(|blocker| to_entry(blocker.id.clone(), BTreeSet::new()));
@@ -397,7 +398,8 @@ impl CarHistory {
             .map_or(decision.decided_at, |step| step.at);
 
         let blockers = case
-            .blockers
+            .decision_records
+            .blockers()
             .iter()
             .chain(case.late_blockers())
             .filter(|blocker| is_lasting_question(blocker))
@@ -422,7 +424,8 @@ impl CarHistory {
                 String::new()
             };
             let holds_present = present
-                .blockers
+                .decision_records
+                .blockers()
                 .iter()
                 .chain(present.late_blockers())
                 .any(|blocker| blocker.id == cause && !present.has_waived_blocker(blocker));

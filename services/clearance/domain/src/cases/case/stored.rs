@@ -13,8 +13,8 @@ use uuid::Uuid;
 
 use super::way_out::{Clearance, Deregistration, Progress, RecordedExit};
 use super::{
-    Case, Certification, CustomsValues, DeclaredFacts, ExpiryLimit, Exporter, Licence,
-    MandateHistory, OverrideProposal, RetryWait, Suspension, Trip, VehicleSummary, WayOut,
+    Case, Certification, CustomsValues, DecisionRecords, DeclaredFacts, ExpiryLimit, Exporter,
+    Licence, MandateHistory, OverrideProposal, RetryWait, Suspension, Trip, VehicleSummary, WayOut,
 };
 use crate::cases::blocker::ExportBlocker;
 use crate::cases::compliance::ComplianceStatus;
@@ -184,10 +184,10 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             agent: case.agent.as_deref().map(Cow::Borrowed),
             mandate_history: Cow::Borrowed(&case.mandate_history),
             waiting_mandates: Cow::Borrowed(&case.waiting_mandates),
-            compliance: case.compliance.as_ref().map(Cow::Borrowed),
-            admitted_bars: Cow::Borrowed(&case.admitted_bars),
-            obsolete_scans: Cow::Borrowed(&case.obsolete_scans),
-            provenance: case.provenance.as_ref().map(Cow::Borrowed),
+            compliance: case.decision_records.compliance().map(Cow::Borrowed),
+            admitted_bars: Cow::Borrowed(case.decision_records.admitted_bars()),
+            obsolete_scans: Cow::Borrowed(case.decision_records.obsolete_scans()),
+            provenance: case.decision_records.provenance().map(Cow::Borrowed),
             by_authority: Cow::Borrowed(&case.by_authority),
             has_attested_arrival: case.has_attested_arrival,
             trip: Cow::Borrowed(&case.trip),
@@ -217,7 +217,7 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             suspended_because: case.suspended_because().map(Cow::Borrowed),
             grounds: Cow::Borrowed(case.grounds_of_suspension()),
             barred: case.is_barred(),
-            blockers: Cow::Borrowed(&case.blockers),
+            blockers: Cow::Borrowed(case.decision_records.blockers()),
             late_blockers: Cow::Borrowed(case.late_blockers()),
             waived_blockers: Cow::Borrowed(&case.waived_blockers),
             corrections: Cow::Borrowed(&case.corrections),
@@ -259,10 +259,13 @@ impl From<StoredCase<'_>> for Case {
             agent: stored.agent.map(Cow::into_owned),
             mandate_history: stored.mandate_history.into_owned(),
             waiting_mandates: stored.waiting_mandates.into_owned(),
-            compliance: stored.compliance.map(Cow::into_owned),
-            admitted_bars: stored.admitted_bars.into_owned(),
-            obsolete_scans: stored.obsolete_scans.into_owned(),
-            provenance: stored.provenance.map(Cow::into_owned),
+            decision_records: DecisionRecords {
+                compliance: stored.compliance.map(Cow::into_owned),
+                admitted_bars: stored.admitted_bars.into_owned(),
+                obsolete_scans: stored.obsolete_scans.into_owned(),
+                provenance: stored.provenance.map(Cow::into_owned),
+                blockers: stored.blockers.into_owned(),
+            },
             by_authority: stored.by_authority.into_owned(),
             has_attested_arrival: stored.has_attested_arrival,
             trip: stored.trip.into_owned(),
@@ -282,7 +285,6 @@ impl From<StoredCase<'_>> for Case {
             retry_wait: stored.retry_wait.map(Cow::into_owned),
             override_proposal: stored.override_proposal.map(Cow::into_owned),
             suspension,
-            blockers: stored.blockers.into_owned(),
             waived_blockers: stored.waived_blockers.into_owned(),
             corrections: stored.corrections.into_owned(),
             past_submissions: stored.past_submissions.into_owned(),

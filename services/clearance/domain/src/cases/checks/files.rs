@@ -11,8 +11,8 @@ use crate::cases::document::{Document, DocumentKind, IssuerKind, MAINTENANCE_PRI
 pub(super) fn find_blank_file(values: &CaseValues<'_>) -> Option<Explanation> {
     let case = values.case?;
     let blank = case
-        .provenance
-        .as_ref()?
+        .decision_records
+        .provenance()?
         .blank_files
         .iter()
         .filter_map(|index| case.documents.get(*index))
@@ -27,7 +27,7 @@ pub(super) fn find_blank_file(values: &CaseValues<'_>) -> Option<Explanation> {
 
 /// Reports the needed documents of which only a hash was sent, where an authority relies on them.
 pub(super) fn find_documents_without_file(values: &CaseValues<'_>) -> Option<Explanation> {
-    let provenance = values.case?.provenance.as_ref()?;
+    let provenance = values.case?.decision_records.provenance()?;
     let codes = list_needed_codes(values, |index| {
         provenance.needs_files && !provenance.has_file(index)
     })?;
@@ -41,7 +41,7 @@ pub(super) fn find_documents_without_file(values: &CaseValues<'_>) -> Option<Exp
 
 /// Reports the needed documents whose files could not be looked into, and that nobody has confirmed.
 pub(super) fn find_unconfirmed_files(values: &CaseValues<'_>) -> Option<Explanation> {
-    let provenance = values.case?.provenance.as_ref()?;
+    let provenance = values.case?.decision_records.provenance()?;
     let codes = list_needed_codes(values, |index| provenance.unseen_files.contains(&index))?;
 
     Some(Explanation {
@@ -75,7 +75,7 @@ fn cite_documents(codes: &[&str]) -> Vec<(String, String)> {
 /// Reports the documents that are scans of void or replaced papers.
 pub(super) fn find_obsolete_scans(values: &CaseValues<'_>) -> Option<Explanation> {
     let (mut facts, mut en, mut zh) = (Vec::new(), Vec::new(), Vec::new());
-    for scan in &values.case?.obsolete_scans {
+    for scan in values.case?.decision_records.obsolete_scans() {
         let (code, number) = (&scan.code, &scan.print_number);
         let (state, state_zh) = if scan.is_void {
             ("void", "已作废")

@@ -45,8 +45,8 @@ pub(super) fn find_unproven_filing_renewal(values: &CaseValues<'_>) -> Option<Ex
         && registry_end.last() < application
         && application <= claimed_end;
     let is_recorded_by_officer = case
-        .compliance
-        .as_ref()
+        .decision_records
+        .compliance()
         .is_some_and(|compliance| compliance.filing_valid_until.is_some());
     let is_documented =
         values.has_document(FILING_APPROVAL) && claimed_end - application <= MAX_FILING;

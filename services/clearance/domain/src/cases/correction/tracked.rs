@@ -160,7 +160,7 @@ fn has_other_contract(earlier: &Case, current: &Case) -> bool {
 /// Returns true if the current value of a fact does not rest on the exporter's word alone.
 fn is_backed_by_other_source(name: &str, current: CurrentSubmission<'_>) -> bool {
     let case = current.case;
-    let compliance = case.compliance.as_ref();
+    let compliance = case.decision_records.compliance();
     let inspection = current.gathered.inspection.as_ref();
 
     match Fact::from_name(name) {

@@ -97,7 +97,7 @@ impl Reconciler {
     /// Records the files that document nothing. Our own print is known to lack its seal, so it cannot stand for a document that
     /// the licence needs.
     fn record_faults_of_files(&mut self, case: &Case, letter_needed: bool) {
-        let Some(provenance) = &case.provenance else {
+        let Some(provenance) = case.decision_records.provenance() else {
             return;
         };
         let current = |index: &usize| {

@@ -203,12 +203,12 @@ fn registry_facts_written_by(
 /// The facts of the exporter's compliance status, if an authority recorded it.
 fn attested_compliance_facts(case: &Case) -> Vec<String> {
     let is_recorded_by_authority = case
-        .provenance
-        .as_ref()
+        .decision_records
+        .provenance()
         .is_some_and(|provenance| provenance.standing_by_authority);
     let Some(compliance) = case
-        .compliance
-        .as_ref()
+        .decision_records
+        .compliance()
         .filter(|_| is_recorded_by_authority)
     else {
         return Vec::new();

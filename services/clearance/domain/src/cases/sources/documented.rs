@@ -36,7 +36,7 @@ pub(super) fn documented_facts(
     gathered: &GatheredEvidence,
     reconciliation: &Reconciliation,
 ) -> Vec<String> {
-    let Some(provenance) = &case.provenance else {
+    let Some(provenance) = case.decision_records.provenance() else {
         return Vec::new();
     };
 

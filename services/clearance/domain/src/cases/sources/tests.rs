@@ -5,6 +5,7 @@ use tongguan_vocabulary::Odometer;
 use tongguan_vocabulary::evidence::{self, AttestedRegistration, Author, IssuingBody};
 
 use super::*;
+use crate::cases::case::DecisionRecords;
 use crate::cases::compliance::ComplianceStatus;
 use crate::cases::document::{Document, DocumentContent, DocumentKind};
 use crate::cases::evidence::{InspectionEvidence, MaintenanceEvidence};
@@ -22,7 +23,8 @@ fn honest_car() -> (Case, GatheredEvidence) {
     vehicle.steering = "LHD".to_owned();
 
     let mut case = sample_case();
-    case.provenance = Some(Provenance::default());
+    case.decision_records
+        .record_provenance(Provenance::default());
     let statements = DocumentContent {
         vins: vec![case.vin],
         model: vehicle.model.clone(),
@@ -85,7 +87,10 @@ fn two_values_from_the_exporter_do_not_corroborate_each_other() {
 #[test]
 fn uploaded_certificate_supports_only_the_facts_it_shows() {
     let (mut case, gathered) = honest_car();
-    case.provenance.as_mut().unwrap().uploaded_documents = vec![0];
+    case.decision_records.record_provenance(Provenance {
+        uploaded_documents: vec![0],
+        ..Provenance::default()
+    });
 
     let (facts, backing) = derive_facts_and_sources(&case, &gathered);
 
@@ -111,9 +116,11 @@ fn file_documents_no_value_that_was_changed_after_its_upload() {
         ("", CHANGED_AT - 1, Level::Documented),
     ] {
         let (mut case, mut gathered) = honest_car();
-        let provenance = case.provenance.as_mut().unwrap();
-        provenance.uploaded_documents = vec![0];
-        provenance.upload_times = vec![uploaded_at];
+        case.decision_records.record_provenance(Provenance {
+            uploaded_documents: vec![0],
+            upload_times: vec![uploaded_at],
+            ..Provenance::default()
+        });
         gathered.vehicle.as_mut().unwrap().corrections =
             vec![tongguan_vocabulary::evidence::Correction {
                 field: "first_registered".to_owned(),
@@ -153,9 +160,11 @@ fn file_documents_no_statement_that_was_retyped() {
             ..contract(1, first_statement)
         };
         case.documents = vec![replaced, contract(2, true)];
-        let provenance = case.provenance.as_mut().unwrap();
-        provenance.uploaded_documents = vec![0, 1];
-        provenance.upload_times = vec![1, 1];
+        case.decision_records.record_provenance(Provenance {
+            uploaded_documents: vec![0, 1],
+            upload_times: vec![1, 1],
+            ..Provenance::default()
+        });
 
         let (_, sources) = derive_facts_and_sources(&case, &gathered);
 
@@ -166,7 +175,10 @@ fn file_documents_no_statement_that_was_retyped() {
 #[test]
 fn uploaded_file_that_contradicts_the_registry_supports_no_fact() {
     let (mut case, gathered) = honest_car();
-    case.provenance.as_mut().unwrap().uploaded_documents = vec![0];
+    case.decision_records.record_provenance(Provenance {
+        uploaded_documents: vec![0],
+        ..Provenance::default()
+    });
     case.documents[0].statements.first_registered = "2015-01-01".parse().ok();
 
     let (_, backing) = derive_facts_and_sources(&case, &gathered);
@@ -262,15 +274,19 @@ fn only_registry_values_written_by_an_authority_count_as_attested() {
 #[test]
 fn compliance_status_is_attested_only_if_an_authority_recorded_it() {
     let (mut case, gathered) = honest_car();
-    case.compliance = Some(ComplianceStatus {
-        credit: "normal".to_owned(),
-        filing_valid_until: None,
-        unrectified_violations: None,
-        appraisers: None,
-    });
+    case.decision_records
+        .record_compliance(Some(ComplianceStatus {
+            credit: "normal".to_owned(),
+            filing_valid_until: None,
+            unrectified_violations: None,
+            appraisers: None,
+        }));
 
     let (_, own) = derive_facts_and_sources(&case, &gathered);
-    case.provenance.as_mut().unwrap().standing_by_authority = true;
+    case.decision_records.record_provenance(Provenance {
+        standing_by_authority: true,
+        ..Provenance::default()
+    });
     let (_, official) = derive_facts_and_sources(&case, &gathered);
 
     assert_eq!(own.level_of("exporter.credit_state"), Level::Declared);
@@ -294,7 +310,7 @@ fn repair_records_attest_nothing_if_they_were_not_read() {
 #[test]
 fn case_from_an_older_release_gets_no_facts_about_source_levels() {
     let (mut case, gathered) = honest_car();
-    case.provenance = None;
+    case.decision_records = DecisionRecords::default();
 
     let (facts, _) = derive_facts_and_sources(&case, &gathered);
 

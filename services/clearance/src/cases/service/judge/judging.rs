@@ -347,7 +347,7 @@ impl Judge {
             gathered.inspection.as_ref(),
         );
         let mut evidence = Box::new(EvidenceSet {
-            compliance: case.compliance.clone(),
+            compliance: case.decision_records.compliance().cloned(),
             gathered,
             ..EvidenceSet::default()
         });

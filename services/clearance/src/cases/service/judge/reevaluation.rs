@@ -84,7 +84,7 @@ fn is_outdated(case: &Case, evidence: &EvidenceSet) -> bool {
     // Decisions by people stay valid under all packs.
     let needs_new_decision = case.decision.as_ref().is_some_and(|decision| {
         decision.decided_by == ENGINE
-            && (evidence.compliance != case.compliance
+            && (evidence.compliance.as_ref() != case.decision_records.compliance()
                 || evidence.rule_pack_references() != decision.packs
                 || !decision.is_for_application_date(case.application_date()))
     });

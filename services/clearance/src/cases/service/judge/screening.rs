@@ -118,12 +118,14 @@ impl Judge {
         case.corrections = self
             .compare_with_earlier_submissions(case, evidence, &history, &mut blockers)
             .await?;
-        case.blockers = blockers;
+        case.decision_records.record_blockers(blockers);
         history.record_submission(case, gathered, &evidence.facts);
 
-        if self.callers.authorities().has_authority_for(tenant) {
-            let question = paper_report::ask_authority(case, gathered, &case.earlier_evidence);
-            case.blockers.extend(question);
+        if self.callers.authorities().has_authority_for(tenant)
+            && let Some(question) =
+                paper_report::ask_authority(case, gathered, &case.earlier_evidence)
+        {
+            case.decision_records.add_blocker(question);
         }
         Ok(())
     }
