@@ -185,7 +185,7 @@ pub fn override_decision(
     // proposing.
     ensure_allowed(&DecidingOfficers::pair(action, action.officer.clone()))?;
 
-    let Some(pending) = case.pending_override().cloned() else {
+    let Some(pending) = case.officer_answers.pending_override().cloned() else {
         return Ok(propose_override(case, context, action, outcome));
     };
     let office = pending.proposed_at_office.as_ref();
@@ -220,7 +220,7 @@ pub fn override_decision(
         deciders.replace_decision(case, context, outcome, &reasons)?;
         OfficerActionOutcome::Overridden(reasons)
     };
-    case.override_proposal = Some(OverrideProposal {
+    case.officer_answers.record_override(OverrideProposal {
         confirmed: Some((action.officer.subject.clone(), action.at)),
         ..pending
     });
@@ -247,7 +247,7 @@ pub fn drop_override_proposal(
         }
     }
 
-    case.override_proposal = None;
+    case.officer_answers.drop_override();
     Ok(())
 }
 
@@ -326,7 +326,7 @@ fn propose_override(
         });
     }
 
-    case.override_proposal = Some(OverrideProposal {
+    case.officer_answers.record_override(OverrideProposal {
         outcome,
         reason: action.reason.clone(),
         proposed_by: action.officer.subject.clone(),

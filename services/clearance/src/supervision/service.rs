@@ -282,7 +282,7 @@ impl Supervision {
             pending.extend(
                 cases
                     .iter()
-                    .filter(|case| case.pending_override().is_some())
+                    .filter(|case| case.officer_answers.pending_override().is_some())
                     .filter(|case| {
                         case.state.is_open()
                             || case.state.is_closed()

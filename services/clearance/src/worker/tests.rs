@@ -165,7 +165,7 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
     };
     let as_judged = change_as_caller(&worker, claim.id, &make_ready).await;
     let propose = |case: &mut Case| {
-        case.override_proposal = Some(OverrideProposal {
+        case.officer_answers.record_override(OverrideProposal {
             outcome: DecisionOutcome::Refused,
             reason: "the contract is forged".to_owned(),
             proposed_by: "li".to_owned(),
@@ -185,7 +185,13 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
     let late = worker.reopen_case(&claim, &as_judged, &change).await;
 
     assert!(matches!(late, Err(Error::WriteConflict { .. })), "{late:?}");
-    assert!(read_case().await.pending_override().is_some());
+    assert!(
+        read_case()
+            .await
+            .officer_answers
+            .pending_override()
+            .is_some()
+    );
 
     worker
         .reopen_case(&claim, &proposed, &change)

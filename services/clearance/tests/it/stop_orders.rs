@@ -776,7 +776,9 @@ async fn ban_overridden_before_the_upgrade_is_certified_only_if_an_authority_did
         // An earlier release let any office override, and recorded no decider.
         env.stop().await;
         let (mut case, mut decision) = read_case_and_decision(&db, &case_id).await;
-        case.override_proposal.as_mut().unwrap().proposed_at_office = office.parse().ok();
+        let mut proposal = case.officer_answers.override_proposal().unwrap().clone();
+        proposal.proposed_at_office = office.parse().ok();
+        case.officer_answers.record_override(proposal);
         decision.decider = None;
         for (statement, body) in [(STORE_CASE, json!(case)), (STORE_DECISION, json!(decision))] {
             on!(&db, |pool| sqlx::query(statement)

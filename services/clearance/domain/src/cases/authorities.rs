@@ -27,7 +27,7 @@ impl Authorities {
 
     /// The outcome that an authority's officer has proposed for this case, while it waits for the second person.
     pub fn find_proposed_outcome(&self, case: &Case) -> Option<DecisionOutcome> {
-        let proposal = case.pending_override()?;
+        let proposal = case.officer_answers.pending_override()?;
         self.is_authority(proposal.proposed_at_office.as_ref()?)
             .then_some(proposal.outcome)
     }
@@ -83,8 +83,8 @@ pub fn find_ban_overridden_without_authority(
 
     // The first release did not record the proposer's office, only the authorities that acted on the case.
     let proposing_office = case
-        .override_proposal
-        .as_ref()
+        .officer_answers
+        .override_proposal()
         .filter(|_| decision.by_override)
         .and_then(|overridden| overridden.proposed_at_office.as_ref());
     let is_by_authority = match proposing_office {

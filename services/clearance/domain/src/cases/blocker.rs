@@ -380,6 +380,6 @@ pub fn change_caused_by_blockers(
 impl Case {
     /// Returns true if people have decided that this blocker does not keep the car in China.
     pub fn has_waived_blocker(&self, blocker: &ExportBlocker) -> bool {
-        !blocker.refuses_export() && self.waived_blockers.contains(&blocker.id)
+        !blocker.refuses_export() && self.officer_answers.waived_blockers().contains(&blocker.id)
     }
 }

@@ -262,11 +262,14 @@ impl CarHistory {
             .restated_findings
             .extend(self.list_restated_findings(facts, gathered));
         self.update_supervision(present);
-        present.is_self_settled = self
+        let has_settlement_by_tenant = self
             .records
             .settlements
             .iter()
             .any(|settlement| !settlement.by_authority);
+        present
+            .officer_answers
+            .restart_self_settlement(has_settlement_by_tenant);
 
         let settled: Vec<String> = present
             .decision_records
@@ -275,7 +278,9 @@ impl CarHistory {
             .filter(|blocker| self.is_settled(&self.identify_hold(present, &blocker.id)))
             .map(|blocker| blocker.id.clone())
             .collect();
-        present.waived_blockers.extend(settled);
+        for id in settled {
+            present.officer_answers.waive_blocker(id);
+        }
     }
 }
 

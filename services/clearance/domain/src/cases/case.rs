@@ -6,6 +6,7 @@ mod customs_values;
 mod decision_records;
 mod disputes;
 mod expiry;
+mod officer_answers;
 mod steps;
 mod stored;
 mod suspension;
@@ -23,7 +24,7 @@ use uuid::Uuid;
 
 pub use self::customs_values::CustomsValues;
 use super::correction::{Correction, PastSubmission};
-use super::decision::{Decision, DecisionOutcome};
+use super::decision::Decision;
 use super::document::{Document, DocumentKind};
 use super::earlier_evidence::EarlierEvidence;
 use super::journal::JournalEntry;
@@ -34,6 +35,7 @@ pub use agents::{MandateHistory, MandateState};
 pub use certification::Certification;
 pub use decision_records::DecisionRecords;
 pub use expiry::ExpiryLimit;
+pub use officer_answers::{OfficerAnswers, OverrideProposal};
 pub use steps::PermissionObstacle;
 pub use suspension::Suspension;
 pub use vehicle_summary::VehicleSummary;
@@ -142,24 +144,6 @@ pub struct RetryWait {
     pub details: BTreeMap<String, String>,
 }
 
-/// An override: two people decide against the engine.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OverrideProposal {
-    /// Requested outcome.
-    pub outcome: DecisionOutcome,
-    /// Reason.
-    pub reason: String,
-    /// First person.
-    pub proposed_by: String,
-    /// Tenant of the first person; `None` in overrides stored before this field existed.
-    #[serde(default)]
-    pub proposed_at_office: Option<Tenant>,
-    /// When proposed.
-    pub proposed_at: OffsetDateTime,
-    /// Second person and time of confirmation; `None` while waiting.
-    pub confirmed: Option<(String, OffsetDateTime)>,
-}
-
 /// The export of one vehicle to one destination, from its draft to the vehicle's deregistration in China.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 #[serde(from = "stored::StoredCase<'static>")]
@@ -216,12 +200,10 @@ pub struct Case {
     pub is_sale_cancelled: bool,
     /// Why the case waits, if it does.
     pub retry_wait: Option<RetryWait>,
-    /// The last override.
-    pub override_proposal: Option<OverrideProposal>,
+    /// What officers have proposed, waived and settled.
+    pub officer_answers: OfficerAnswers,
     /// Why the decision no longer holds.
     pub suspension: Option<Suspension>,
-    /// Ids of the blockers that officers have waived for this case.
-    pub waived_blockers: BTreeSet<String>,
     /// Values that changed after the car's first submission.
     pub corrections: Vec<Correction>,
     /// What the rules read for earlier decisions of this case.
@@ -234,12 +216,6 @@ pub struct Case {
     pub low_mileages: BTreeSet<u32>,
     /// True if an authority has confirmed that the car's low mileage is that of a new meter.
     pub has_new_meter: bool,
-    /// True if one officer of the tenant, without a second person, settled an entry of the car's history or accepted its damage.
-    pub is_self_settled: bool,
-    /// Late change that an officer has accepted.
-    pub accepted_change: Option<String>,
-    /// The open questions that officers settled when they reinstated the certificate.
-    pub settled_questions: BTreeSet<String>,
     /// Id of the certificate's inspection while its body is asked to confirm values; empty otherwise.
     pub inspection_to_confirm: String,
     /// Time of the first submission.
@@ -298,18 +274,14 @@ impl Case {
             way_out: WayOut::default(),
             is_sale_cancelled: false,
             retry_wait: None,
-            override_proposal: None,
+            officer_answers: OfficerAnswers::default(),
             suspension: None,
-            waived_blockers: BTreeSet::new(),
             corrections: Vec::new(),
             past_submissions: Vec::new(),
             former_vins: Vec::new(),
             earlier_evidence: EarlierEvidence::default(),
             low_mileages: BTreeSet::new(),
             has_new_meter: false,
-            is_self_settled: false,
-            accepted_change: None,
-            settled_questions: BTreeSet::new(),
             inspection_to_confirm: String::new(),
             submitted_at: None,
             submitted_on: None,
@@ -362,17 +334,14 @@ impl Case {
                 | Event::Reinstate
         ) {
             // A waiting override against the earlier decision no longer applies.
-            self.override_proposal
-                .take_if(|waiting| waiting.confirmed.is_none());
+            self.officer_answers.drop_pending_override();
         }
 
         match event {
             Event::Submit => {
                 self.has_unjudged_trip = false;
                 self.applied_on = None;
-                self.accepted_change = None;
-                self.settled_questions.clear();
-                self.override_proposal = None;
+                self.officer_answers.forget_answers_to_decision();
                 self.round += 1;
             }
             Event::Invalidate => self.record_revocation(),
@@ -474,13 +443,6 @@ impl Case {
     pub fn days_since_first_registration(&self) -> Option<i64> {
         let first = self.vehicle.as_ref()?.first_registered?.exact()?;
         Some((self.application_date()? - first).whole_days())
-    }
-
-    /// The override that waits for its second person.
-    pub fn pending_override(&self) -> Option<&OverrideProposal> {
-        self.override_proposal
-            .as_ref()
-            .filter(|proposal| proposal.confirmed.is_none())
     }
 
     /// True if the exporter can still change documents and facts, and submit the case.

@@ -377,7 +377,7 @@ impl Judgement {
         // Earlier releases stored only the accepted change. It stands for its effects on the rules too.
         let is_settled = |objection: &Objection| match is_change_settled {
             Some(false) => false,
-            Some(true) if case.settled_questions.is_empty() => true,
+            Some(true) if case.officer_answers.settled_questions().is_empty() => true,
             Some(true) | None => objection.is_settled_in(case),
         };
         self.objections
@@ -412,9 +412,9 @@ impl Judgement {
 
         // The statement of sources reads from `accepted_change` that there was a reinstatement.
         let first_question = questions.clone().next().map(Objection::describe);
-        case.accepted_change =
-            first_question.or_else(|| case.suspended_because().map(str::to_owned));
-        case.settled_questions = questions.map(Objection::key).collect();
+        let change = first_question.or_else(|| case.suspended_because().map(str::to_owned));
+        case.officer_answers
+            .record_reinstatement(change, questions.map(Objection::key).collect());
     }
 
     /// The verdicts of the rule packs; `None` if the judgement did not need them.

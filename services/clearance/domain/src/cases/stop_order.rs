@@ -79,7 +79,7 @@ impl StopOrder {
     /// Returns true if this stop order is a proposed refusal that still waits for its second officer in this READY case. It must
     /// not block that case, because reopening the case would discard the proposal.
     fn awaits_confirmation_in(&self, case: &Case) -> bool {
-        let has_pending_override = case.pending_override().is_some();
+        let has_pending_override = case.officer_answers.pending_override().is_some();
         self.is_proposal
             && self.case == case.id
             && case.state == State::Ready

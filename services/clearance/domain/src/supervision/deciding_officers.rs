@@ -84,7 +84,7 @@ impl<'a> DecidingOfficers<'a> {
         if !is_closed {
             case.apply_event(self.event_for_outcome(outcome))?;
         } else if !self.is_pair() {
-            case.override_proposal = None;
+            case.officer_answers.drop_override();
         }
 
         let action = self.action;
@@ -92,8 +92,9 @@ impl<'a> DecidingOfficers<'a> {
             self.lift_blockers(case, context);
             if !is_closed {
                 self.confirm_corrections(case, context);
-                case.is_self_settled |=
-                    asks_about_reported_damage(case) && self.is_sole_preparer(context);
+                if asks_about_reported_damage(case) && self.is_sole_preparer(context) {
+                    case.officer_answers.record_self_settlement();
+                }
             }
         } else {
             let by_authority = self.is_any_from_authority();
@@ -145,7 +146,9 @@ impl<'a> DecidingOfficers<'a> {
 
         // With these answers, only a blocker can remain that the case has not shown to the officers yet.
         let judgement = context.judgement.as_ref().ok_or(StaleJudgement)?;
-        case.is_self_settled |= has_new_damage(judgement, case) && self.is_sole_preparer(context);
+        if has_new_damage(judgement, case) && self.is_sole_preparer(context) {
+            case.officer_answers.record_self_settlement();
+        }
         judgement.settle_questions(case);
         let approval = judgement.approve(case).map_err(|_| StaleJudgement)?;
         approved::reinstate(&approval, certificate_state, case)?;
@@ -492,7 +495,7 @@ impl<'a> DecidingOfficers<'a> {
     fn lift_blockers(&self, case: &mut Case, context: &mut DecisionContext) {
         for blocker in self.unwaived_blockers(case, context) {
             if !blocker.refuses_export() {
-                case.waived_blockers.insert(blocker.id);
+                case.officer_answers.waive_blocker(blocker.id);
             } else if let Some(stop) = context
                 .stops
                 .iter_mut()

@@ -72,9 +72,12 @@ pub fn settle_entry(
     }
     // An officer who permits a waiting case afterwards relies on the settlement too.
     if entry.waived_blocker().is_some() || case.can_be_submitted() && case.decision.is_some() {
-        case.waived_blockers.insert(entry.waiver_id().to_owned());
+        case.officer_answers
+            .waive_blocker(entry.waiver_id().to_owned());
     }
-    case.is_self_settled |= !by_authority;
+    if !by_authority {
+        case.officer_answers.record_self_settlement();
+    }
 
     let mut history = history.clone();
     history.records.settlements.push(settlement.clone());

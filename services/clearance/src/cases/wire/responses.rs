@@ -112,7 +112,11 @@ pub(crate) fn encode_case(case: Case) -> pb::Case {
         version: case.version,
         create_time: Some(wire::timestamp(case.created_at)),
         update_time: Some(wire::timestamp(case.updated_at)),
-        r#override: case.override_proposal.map(encode_override),
+        r#override: case
+            .officer_answers
+            .override_proposal()
+            .cloned()
+            .map(encode_override),
         suspended_because,
         inspection_to_confirm: case.inspection_to_confirm,
         car_findings: Vec::new(),

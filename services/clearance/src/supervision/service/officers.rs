@@ -135,7 +135,7 @@ impl Officers {
         let context = self.callers.change_context(caller);
         let decide =
             |case: &mut Case, _: Option<&mut CertificateState>, record: &mut DecisionContext| {
-                if case.pending_override().is_none() {
+                if case.officer_answers.pending_override().is_none() {
                     return Err(Error::NoPendingOverride);
                 }
                 officers::drop_override_proposal(case, record, &action)?;

@@ -77,10 +77,14 @@ impl Hash for Installation {
         for tenant_state in &self.tenants {
             let case = &tenant_state.case;
             (case.state, case.documents.len(), case.is_barred()).hash(hasher);
-            (case.is_suspended(), case.waived_blockers.len()).hash(hasher);
+            (
+                case.is_suspended(),
+                case.officer_answers.waived_blockers().len(),
+            )
+                .hash(hasher);
             tenant_state.passed_final_check.hash(hasher);
 
-            let proposal = case.override_proposal.as_ref();
+            let proposal = case.officer_answers.override_proposal();
             proposal
                 .is_some_and(|proposal| proposal.confirmed.is_none())
                 .hash(hasher);

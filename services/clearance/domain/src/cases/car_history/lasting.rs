@@ -28,18 +28,13 @@ impl Case {
             earlier_evidence,
             suspension,
             decision_records,
-            // These waive nothing in another case. They show who has won a dispute about the car.
-            waived_blockers,
+            officer_answers,
             // Each submission derives these anew.
             declared: _,
             vehicle: _,
             low_mileages: _,
             has_new_meter: _,
-            is_self_settled: _,
-            // Officers' answers and agents' mandates hold for one case. A proposed refusal is also a stop order, which follows the car.
-            override_proposal: _,
-            accepted_change: _,
-            settled_questions: _,
+            // These hold for one case.
             inspection_to_confirm: _,
             mandate_history: _,
             waiting_mandates: _,
@@ -73,7 +68,7 @@ impl Case {
             decision,
             suspension: suspension.and_then(Suspension::into_history),
             decision_records: decision_records.into_history(),
-            waived_blockers,
+            officer_answers: officer_answers.into_history(),
             corrections,
             past_submissions,
             former_vins,

@@ -47,7 +47,7 @@ impl Reopening {
         let has_waiver = self
             .waived_blocker
             .as_ref()
-            .is_some_and(|id| case.waived_blockers.contains(id));
+            .is_some_and(|id| case.officer_answers.waived_blockers().contains(id));
         let has_relied = has_waiver || case.earlier_evidence.settled.contains(&self.entry);
 
         let origin = if self.by_authority {
@@ -82,10 +82,10 @@ impl Case {
     /// Ends the waiver that the settlement gave, for a case that is about to be decided with the
     /// entry. The reopening then asks nothing more, and a later waiver stays.
     pub fn apply_reopening(&mut self, reopening: &Reopening) {
-        if self.waived_blockers.insert(reopening.blocker_id())
+        if self.officer_answers.waive_blocker(reopening.blocker_id())
             && let Some(id) = &reopening.waived_blocker
         {
-            self.waived_blockers.remove(id);
+            self.officer_answers.end_waiver(id);
         }
     }
 }

@@ -51,7 +51,8 @@ impl Case {
     /// certify the car again on its own word.
     pub fn to_award_blocker(&self) -> Option<ExportBlocker> {
         let has_won = self
-            .waived_blockers
+            .officer_answers
+            .waived_blockers()
             .iter()
             .any(|id| id.starts_with(CERTIFIED_ELSEWHERE));
 

@@ -149,7 +149,7 @@ impl Case {
     /// Whether the case's own data allows an event that the state chart has for its state.
     fn allows_event(&self, event: Event) -> bool {
         let is_suspended = self.is_suspended();
-        let pending_override = self.pending_override();
+        let pending_override = self.officer_answers.pending_override();
         // A second officer can only confirm the outcome that the first one proposed.
         let fits_pending_override = |outcome: DecisionOutcome| {
             pending_override.is_none_or(|proposal| proposal.outcome == outcome)
@@ -225,7 +225,7 @@ mod tests {
         assert_eq!(offered_events(asks, prohibited), left);
 
         let proposed = |case: &mut Case| {
-            case.override_proposal = Some(OverrideProposal {
+            case.officer_answers.record_override(OverrideProposal {
                 outcome: DecisionOutcome::Ready,
                 reason: String::new(),
                 proposed_by: "li".to_owned(),

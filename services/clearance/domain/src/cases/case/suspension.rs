@@ -68,11 +68,8 @@ impl Case {
 
         // Officers confirmed the removal of an earlier mark, not of this one.
         if change.grounds.iter().any(Ground::is_theft) {
-            let answered = Ground::removed_theft().to_string();
-            self.settled_questions
-                .retain(|question| *question != answered);
-            self.accepted_change
-                .take_if(|question| *question == answered);
+            self.officer_answers
+                .reopen_question(&Ground::removed_theft().to_string());
         }
     }
 

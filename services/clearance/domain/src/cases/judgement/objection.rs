@@ -128,10 +128,12 @@ impl Objection {
     }
 
     pub(super) fn is_settled_in(&self, case: &Case) -> bool {
-        if case.settled_questions.is_empty() {
-            return case.accepted_change == Some(self.describe());
+        if case.officer_answers.settled_questions().is_empty() {
+            return case.officer_answers.accepted_change() == Some(&self.describe());
         }
-        case.settled_questions.contains(&self.key())
+        case.officer_answers
+            .settled_questions()
+            .contains(&self.key())
     }
 
     /// True for the question that remains when the mark of a theft is removed.

@@ -137,7 +137,11 @@ fn change_accepted_under_an_earlier_release_covers_its_questions_but_no_ban() {
         inspection: "second",
         ..Situation::unchanged()
     };
-    situation.case.accepted_change = Some("the inspection first was replaced by second".into());
+    let change = "the inspection first was replaced by second".to_owned();
+    situation
+        .case
+        .officer_answers
+        .record_reinstatement(Some(change), [].into());
 
     situation.add_unmet_rule("UNDETERMINED", "KZ-1", "UNKNOWN");
     assert_eq!(situation.open_weights(), []);

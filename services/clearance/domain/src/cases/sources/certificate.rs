@@ -71,7 +71,8 @@ pub fn certificate_sources(
             .is_some()
             .then(|| recorder(ExportStep::Licence)),
         reinstatement: case
-            .accepted_change
+            .officer_answers
+            .accepted_change()
             .is_some()
             .then(|| recorder(ExportStep::Reinstatement)),
         customs_use: (is_current && case.way_out.is_certificate_used())

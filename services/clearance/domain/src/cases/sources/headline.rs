@@ -139,13 +139,13 @@ pub fn certificate_headline(
         .corrections
         .iter()
         .any(|correction| correction.is_confirmed_by_author)
-        || case.is_self_settled
+        || case.officer_answers.is_self_settled()
     {
         waivers.push(WaiverKind::SecondPerson.to_waiver(false));
     }
     if let Some(recorder) = sources.reinstatement {
         let by_authority = recorder == Recorder::Authority;
-        let mut questions = case.settled_questions.iter();
+        let mut questions = case.officer_answers.settled_questions().iter();
         let accepted_damage = questions.any(|question| {
             question
                 .split(' ')

@@ -72,7 +72,8 @@ impl Judge {
         let vins: Vec<Vin> = cases
             .iter()
             .filter(|case| {
-                !case.earlier_evidence.settled.is_empty() || !case.waived_blockers.is_empty()
+                !case.earlier_evidence.settled.is_empty()
+                    || !case.officer_answers.waived_blockers().is_empty()
             })
             .flat_map(|case| case.list_vins_of_settlements())
             .collect();
