@@ -28,7 +28,7 @@ impl PeerClients {
             agent_code: mandate.map_or_default(agent_of).to_owned(),
             valid_from: encode_day(first_day.flatten()),
             valid_until: encode_day(last_day),
-            revoked_agent_codes: case.mandate_history.revoked_agents.clone(),
+            revoked_agent_codes: case.mandates.revoked_agents().to_vec(),
         };
 
         VehicleRegistryClient::new(self.peers.registry.clone())

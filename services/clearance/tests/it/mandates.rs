@@ -1,7 +1,6 @@
 //! Mandates: an agent prepares cases only with a mandate, and cannot submit them even then.
 
 use tongguan_api::clearance::v1 as pb;
-use tongguan_clearance_domain::cases::case::MandateHistory;
 use tongguan_storage::{Database, execute};
 use tongguan_testkit::on_every_database;
 use tonic::{Code, Status};
@@ -294,10 +293,11 @@ async fn case_of_the_first_release_is_open_only_to_the_agent_of_its_mandate(db: 
     env.submit_case(&case_id).await;
     env.wait_for_state(&case_id, pb::CaseState::Ready).await;
 
-    let (mut case, _) = read_case_and_decision(&db, &case_id).await;
-    case.agent = None;
-    case.mandate_history = MandateHistory::default();
-    let body = sqlx::types::Json(&case);
+    let (case, _) = read_case_and_decision(&db, &case_id).await;
+    let mut fields = serde_json::json!(case).as_object().unwrap().clone();
+    fields.remove("agent");
+    fields.remove("mandate_history");
+    let body = sqlx::types::Json(&fields);
     execute!(&db, |pool| sqlx::query(STORE_AS_TEXT)
         .bind(body)
         .execute(pool))

@@ -31,7 +31,7 @@ use super::journal::JournalEntry;
 use super::sources::ExportStep;
 use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
 use super::verdict::EvidenceOrigin;
-pub use agents::{MandateHistory, MandateState};
+pub use agents::{MandateState, Mandates};
 pub use certification::Certification;
 pub use decision_records::DecisionRecords;
 pub use expiry::ExpiryLimit;
@@ -158,12 +158,8 @@ pub struct Case {
     pub reference: String,
     /// Who exports.
     pub exporter: Exporter,
-    /// Credit code of the agent that handles the case; empty if there is none. `None` if version 0.1.0 stored the case.
-    pub agent: Option<String>,
-    /// How the agent got its mandate, and whose rights were revoked.
-    pub mandate_history: MandateHistory,
-    /// Mandates that wait for the exporter's confirmation, one for each agent. They are no documents of the case yet.
-    pub waiting_mandates: Vec<Document>,
+    /// The agent that handles the case, and those that ask to.
+    pub mandates: Mandates,
     /// What the decision read from clearance's own records.
     pub decision_records: DecisionRecords,
     /// Steps of the export that an officer of an authority recorded.
@@ -253,9 +249,7 @@ impl Case {
             destination,
             reference: String::new(),
             exporter,
-            agent: Some(String::new()),
-            mandate_history: MandateHistory::default(),
-            waiting_mandates: Vec::new(),
+            mandates: Mandates::default(),
             decision_records: DecisionRecords::default(),
             by_authority: BTreeSet::new(),
             has_attested_arrival: false,

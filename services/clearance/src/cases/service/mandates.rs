@@ -30,7 +30,7 @@ pub(super) fn attach_or_propose(
     let is_agent = needs_mandate(caller, &case.exporter.code);
     let is_agents_mandate = is_agent && document.kind == DocumentKind::Mandate;
     let is_own_case =
-        case.mandate_history.is_opened_by_agent && caller.party() == Some(case.agent_code());
+        case.mandates.is_opened_by_agent() && caller.party() == Some(case.agent_code());
     if is_agents_mandate && !is_own_case {
         return propose_mandate(caller, case, document, today);
     }
@@ -105,7 +105,7 @@ impl Cases {
             .store
             .find_newest_case_of(&caller.tenant, exporter, vin)
             .await?;
-        if last_case.is_some_and(|case| case.mandate_history.revoked_agents.contains(agent)) {
+        if last_case.is_some_and(|case| case.mandates.revoked_agents().contains(agent)) {
             let problem =
                 "the exporter has revoked your mandate for this car: let it open the case"
                     .to_owned();
@@ -224,7 +224,7 @@ impl Cases {
             if case.find_unrecorded_agent().is_some() {
                 case = self.record_agent_of_old_case(tenant, case.id).await?;
             }
-            if !case.agent_code().is_empty() || !case.mandate_history.is_empty() {
+            if case.mandates.has_had_agent() {
                 self.peers.publish_mandate(tenant, &case).await?;
             }
         }

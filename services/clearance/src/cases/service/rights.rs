@@ -8,7 +8,7 @@ use tongguan_access::{Caller, Role};
 use uuid::Uuid;
 
 use super::callers::Callers;
-use crate::domain::cases::mandate::{self, agent_of};
+use crate::domain::cases::mandate;
 use crate::domain::cases::reconcile::Reconciliation;
 use crate::domain::cases::{Case, Document};
 use crate::error::Error;
@@ -64,7 +64,7 @@ pub(crate) fn ensure_visible(caller: &Caller, case: &Case) -> Result<(), Error> 
 /// True if the caller may see the company of the case's exporter, with its bank account and its standing. Any agent can open a
 /// case in an exporter's name, so that needs the exporter's confirmation.
 pub(crate) fn may_see_company(caller: &Caller, case: &Case) -> bool {
-    Relation::to_case(caller, case) != Relation::Agent || !case.mandate_history.is_unconfirmed
+    Relation::to_case(caller, case) != Relation::Agent || !case.mandates.is_unconfirmed()
 }
 
 /// Fails unless the caller is the exporter, an officer or the operator. A scan can name earlier owners, so others who see the
@@ -84,8 +84,7 @@ pub(crate) fn ensure_may_read_files(caller: &Caller, case: &Case) -> Result<(), 
 pub(crate) fn redact_case(caller: &Caller, case: &mut Case) {
     let relation = Relation::to_case(caller, case);
     if relation == Relation::Agent {
-        case.waiting_mandates
-            .retain(|waiting| Some(agent_of(waiting)) == caller.party());
+        case.mandates.hide_waiting_except(caller.party());
     }
 
     let decision = case.decision.as_mut();

@@ -54,7 +54,7 @@ impl DocumentFiles {
 
             let named: BTreeSet<&String> = cases
                 .iter()
-                .flat_map(|case| case.documents.iter().chain(&case.waiting_mandates))
+                .flat_map(|case| case.documents.iter().chain(case.mandates.waiting()))
                 .map(|document| &document.sha256)
                 .collect();
             files.retain(|file| !named.contains(&file.sha256));

@@ -215,7 +215,7 @@ impl TrackedCase {
             deregister_by: case.way_out.deregister_by(),
             inspection_to_confirm: case.inspection_to_confirm.clone(),
             is_watched: NearlyNewCar::from_case(&case).is_some(),
-            mandate_revision: case.mandate_history.revision,
+            mandate_revision: case.mandates.revision(),
             parts,
         };
         Self { case, stored }
@@ -236,7 +236,7 @@ impl TrackedCase {
     }
 
     pub(super) fn mandates_changed(&self) -> bool {
-        self.stored.mandate_revision != self.case.mandate_history.revision
+        self.stored.mandate_revision != self.case.mandates.revision()
     }
 
     pub(super) fn journal_changed(&self) -> bool {

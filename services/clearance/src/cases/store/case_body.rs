@@ -59,8 +59,8 @@ impl<'a> SqlVisibleFields<'a> {
             certificate: case.certificate(),
             applied_on: case.applied_on,
             reference: &case.reference,
-            agent: case.agent.as_deref(),
-            waiting_mandates: NonZeroUsize::new(case.waiting_mandates.len()),
+            agent: case.mandates.recorded_agent(),
+            waiting_mandates: NonZeroUsize::new(case.mandates.waiting().len()),
             exporter: SqlVisibleExporter {
                 name: &case.exporter.name,
             },

@@ -77,7 +77,7 @@ pub(super) async fn note_changed_mandates(tx: &mut Tx, writes: &[CaseWrite<'_>])
         execute!(&mut *tx, |connection| sqlx::query(NOTE)
             .bind(write.tenant.as_str())
             .bind(case.id)
-            .bind(i64::from(case.mandate_history.revision))
+            .bind(i64::from(case.mandates.revision()))
             .execute(&mut **connection))?;
     }
     Ok(())

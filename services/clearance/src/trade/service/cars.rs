@@ -422,7 +422,7 @@ impl Trade {
         let is_opened_by_agent = self
             .case_store
             .change_case_with_result(&idempotency, &context, id, &change, |case| {
-                case.mandate_history.is_opened_by_agent
+                case.mandates.is_opened_by_agent()
             })
             .await?;
         self.wake_worker.notify_one();

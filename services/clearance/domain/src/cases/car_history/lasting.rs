@@ -13,7 +13,7 @@ impl Case {
             vin,
             destination,
             exporter,
-            agent,
+            mandates,
             state,
             round,
             created_at,
@@ -36,8 +36,6 @@ impl Case {
             has_new_meter: _,
             // These hold for one case.
             inspection_to_confirm: _,
-            mandate_history: _,
-            waiting_mandates: _,
             // The sale, with its licence and its certificate.
             reference: _,
             trip: _,
@@ -61,7 +59,7 @@ impl Case {
         } = self;
 
         Self {
-            agent,
+            mandates: mandates.into_history(),
             state,
             documents,
             round,

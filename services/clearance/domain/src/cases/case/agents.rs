@@ -10,24 +10,88 @@ use crate::cases::mandate::{agent_of, find_faults_of_mandate, find_period};
 /// Most revoked agents that a case remembers. The oldest revocation gives way.
 const MAX_REVOKED_AGENTS: usize = 100;
 
+/// The agent of a case, and the mandates that wait. The mandate in force is one of the case's documents.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Mandates {
+    pub(super) agent: Option<String>,
+    pub(super) history: MandateHistory,
+    pub(super) waiting: Vec<Document>,
+}
+
 /// How the agent of a case got its mandate. A mandate that an earlier release stored has the default, and counts as confirmed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct MandateHistory {
-    /// True if the agent opened the case, so that it may renew its mandate itself.
-    pub is_opened_by_agent: bool,
-    /// True while only the agent's word stands behind its mandate.
-    pub is_unconfirmed: bool,
-    /// Agents whose rights the exporter has revoked, the latest last.
-    pub revoked_agents: Vec<String>,
-    /// Marks a change that the registry must learn. The registry orders changes by the version of the case.
-    pub revision: u32,
+pub(super) struct MandateHistory {
+    is_opened_by_agent: bool,
+    is_unconfirmed: bool,
+    revoked_agents: Vec<String>,
+    revision: u32,
 }
 
 impl MandateHistory {
-    /// True if the case has no mandate, or only one that an earlier release stored.
-    pub fn is_empty(&self) -> bool {
+    pub(super) fn is_empty(&self) -> bool {
         *self == Self::default()
+    }
+}
+
+impl Default for Mandates {
+    fn default() -> Self {
+        Self {
+            agent: Some(String::new()),
+            history: MandateHistory::default(),
+            waiting: Vec::new(),
+        }
+    }
+}
+
+impl Mandates {
+    /// Credit code of the agent that handles the case; empty if there is none. `None` if version 0.1.0 stored the case.
+    pub fn recorded_agent(&self) -> Option<&str> {
+        self.agent.as_deref()
+    }
+
+    /// Mandates that wait for the exporter's confirmation, one for each agent. They are no documents of the case yet.
+    pub fn waiting(&self) -> &[Document] {
+        &self.waiting
+    }
+
+    /// True if the agent opened the case, so that it may renew its mandate itself.
+    pub fn is_opened_by_agent(&self) -> bool {
+        self.history.is_opened_by_agent
+    }
+
+    /// True while only the agent's word stands behind its mandate.
+    pub fn is_unconfirmed(&self) -> bool {
+        self.history.is_unconfirmed
+    }
+
+    /// Agents whose rights the exporter has revoked, the latest last.
+    pub fn revoked_agents(&self) -> &[String] {
+        &self.history.revoked_agents
+    }
+
+    /// Marks a change that the registry must learn. The registry orders changes by the version of the case.
+    pub fn revision(&self) -> u32 {
+        self.history.revision
+    }
+
+    /// True if the case has or had an agent.
+    pub fn has_had_agent(&self) -> bool {
+        self.recorded_agent().is_some_and(|agent| !agent.is_empty()) || !self.history.is_empty()
+    }
+
+    /// Removes the waiting mandates of all but this agent, from a case that is shown to it.
+    pub fn hide_waiting_except(&mut self, agent: Option<&str>) {
+        self.waiting
+            .retain(|waiting| Some(agent_of(waiting)) == agent);
+    }
+
+    /// Reduces them to what the car's other cases may read.
+    pub(in crate::cases) fn into_history(self) -> Self {
+        Self {
+            agent: self.agent,
+            ..Self::default()
+        }
     }
 }
 
@@ -45,7 +109,7 @@ pub enum MandateState {
 impl Case {
     /// The credit code of the agent that handles the case; empty if there is none.
     pub fn agent_code(&self) -> &str {
-        self.agent.as_deref().unwrap_or_default()
+        self.mandates.agent.as_deref().unwrap_or_default()
     }
 
     /// The mandate of the case's agent: the newest one, unless it was revoked.
@@ -62,19 +126,19 @@ impl Case {
 
         let faults =
             find_faults_of_mandate(document, &self.exporter.code, self.agent_code(), last_day);
-        (faults.is_empty() && !self.mandate_history.is_unconfirmed).then_some(document)
+        (faults.is_empty() && !self.mandates.history.is_unconfirmed).then_some(document)
     }
 
     /// The mandate in force and those that wait.
     pub fn list_mandates(&self) -> impl Iterator<Item = (MandateState, &Document)> {
-        let state = if self.mandate_history.is_unconfirmed {
+        let state = if self.mandates.history.is_unconfirmed {
             MandateState::OwnCase
         } else {
             MandateState::Confirmed
         };
 
         let in_force = self.mandate_in_force().map(|document| (state, document));
-        let waiting = self.waiting_mandates.iter();
+        let waiting = self.mandates.waiting.iter();
         in_force
             .into_iter()
             .chain(waiting.map(|document| (MandateState::Waiting, document)))
@@ -97,21 +161,23 @@ impl Case {
     /// Adds the mandate with which an agent opens its own case, or renews it there.
     pub fn add_agents_own_mandate(&mut self, document: Document) {
         self.add_document(document);
-        self.mandate_history.is_opened_by_agent = true;
-        self.mandate_history.is_unconfirmed = true;
+        self.mandates.history.is_opened_by_agent = true;
+        self.mandates.history.is_unconfirmed = true;
     }
 
     /// Keeps an agent's mandate for the exporter to confirm, in place of an earlier one of that agent.
     pub fn propose_mandate(&mut self, document: Document) {
-        self.waiting_mandates
+        self.mandates
+            .waiting
             .retain(|waiting| agent_of(waiting) != agent_of(&document));
-        self.waiting_mandates.push(document);
+        self.mandates.waiting.push(document);
     }
 
     /// Confirms a waiting mandate, or the one in force. Returns false if the case has no such mandate.
     pub fn confirm_mandate(&mut self, id: Uuid) -> bool {
         if let Some(waiting) = self
-            .waiting_mandates
+            .mandates
+            .waiting
             .iter()
             .find(|waiting| waiting.id == id)
         {
@@ -130,9 +196,9 @@ impl Case {
 
     /// Records that the exporter stands behind the mandate with which the agent opened the case.
     pub(super) fn confirm_mandate_in_force(&mut self) {
-        if self.mandate_history.is_unconfirmed {
-            self.mandate_history.is_unconfirmed = false;
-            self.mandate_history.revision += 1;
+        if self.mandates.history.is_unconfirmed {
+            self.mandates.history.is_unconfirmed = false;
+            self.mandates.history.revision += 1;
         }
     }
 
@@ -141,10 +207,11 @@ impl Case {
         if self.agent_code() == agent || self.find_unrecorded_agent() == Some(agent) {
             self.appoint_agent(String::new());
         }
-        self.waiting_mandates
+        self.mandates
+            .waiting
             .retain(|waiting| agent_of(waiting) != agent);
 
-        let history = &mut self.mandate_history;
+        let history = &mut self.mandates.history;
         history.revoked_agents.retain(|revoked| revoked != agent);
         history.revoked_agents.push(agent.to_owned());
         if history.revoked_agents.len() > MAX_REVOKED_AGENTS {
@@ -156,21 +223,22 @@ impl Case {
     /// The agent that the newest mandate of a case of version 0.1.0 names. That version did not note it in the case.
     pub fn find_unrecorded_agent(&self) -> Option<&str> {
         let mandate = self.latest_document(DocumentKind::Mandate)?;
-        Some(agent_of(mandate)).filter(|agent| self.agent.is_none() && !agent.is_empty())
+        Some(agent_of(mandate)).filter(|agent| self.mandates.agent.is_none() && !agent.is_empty())
     }
 
     /// Makes an agent the case's with a confirmed mandate. An empty code leaves the case without one.
     pub fn appoint_agent(&mut self, agent: String) {
         let is_same_agent = self.agent_code() == agent;
-        self.waiting_mandates
+        self.mandates
+            .waiting
             .retain(|waiting| agent_of(waiting) != agent);
 
-        let history = &mut self.mandate_history;
+        let history = &mut self.mandates.history;
         history.is_opened_by_agent &= is_same_agent;
         history.is_unconfirmed = false;
         history.revoked_agents.retain(|revoked| *revoked != agent);
         history.revision += 1;
-        self.agent = Some(agent);
+        self.mandates.agent = Some(agent);
     }
 }
 
@@ -183,12 +251,12 @@ mod tests {
     fn revocation_ends_a_mandate_whose_agent_the_case_has_not_noted_yet() {
         let mut case = sample_case();
         case.documents.push(valid_mandate());
-        case.agent = None;
+        case.mandates.agent = None;
         let agent = case.find_unrecorded_agent().unwrap().to_owned();
 
         case.revoke_mandate(&agent);
 
         assert_eq!(case.find_unrecorded_agent(), None);
-        assert_eq!(case.mandate_history.revoked_agents, [agent]);
+        assert_eq!(case.mandates.history.revoked_agents, [agent]);
     }
 }

@@ -11,10 +11,11 @@ use time::{Date, OffsetDateTime};
 use tongguan_vocabulary::{Country, Tenant, Vin};
 use uuid::Uuid;
 
+use super::agents::MandateHistory;
 use super::way_out::{Clearance, Deregistration, Progress, RecordedExit};
 use super::{
     Case, Certification, CustomsValues, DecisionRecords, DeclaredFacts, ExpiryLimit, Exporter,
-    Licence, MandateHistory, OfficerAnswers, OverrideProposal, RetryWait, Suspension, Trip,
+    Licence, Mandates, OfficerAnswers, OverrideProposal, RetryWait, Suspension, Trip,
     VehicleSummary, WayOut,
 };
 use crate::cases::blocker::ExportBlocker;
@@ -182,9 +183,9 @@ impl<'a> From<&'a Case> for StoredCase<'a> {
             destination: case.destination,
             reference: Cow::Borrowed(&case.reference),
             exporter: Cow::Borrowed(&case.exporter),
-            agent: case.agent.as_deref().map(Cow::Borrowed),
-            mandate_history: Cow::Borrowed(&case.mandate_history),
-            waiting_mandates: Cow::Borrowed(&case.waiting_mandates),
+            agent: case.mandates.recorded_agent().map(Cow::Borrowed),
+            mandate_history: Cow::Borrowed(&case.mandates.history),
+            waiting_mandates: Cow::Borrowed(case.mandates.waiting()),
             compliance: case.decision_records.compliance().map(Cow::Borrowed),
             admitted_bars: Cow::Borrowed(case.decision_records.admitted_bars()),
             obsolete_scans: Cow::Borrowed(case.decision_records.obsolete_scans()),
@@ -257,9 +258,11 @@ impl From<StoredCase<'_>> for Case {
             destination: stored.destination,
             reference: stored.reference.into_owned(),
             exporter: stored.exporter.into_owned(),
-            agent: stored.agent.map(Cow::into_owned),
-            mandate_history: stored.mandate_history.into_owned(),
-            waiting_mandates: stored.waiting_mandates.into_owned(),
+            mandates: Mandates {
+                agent: stored.agent.map(Cow::into_owned),
+                history: stored.mandate_history.into_owned(),
+                waiting: stored.waiting_mandates.into_owned(),
+            },
             decision_records: DecisionRecords {
                 compliance: stored.compliance.map(Cow::into_owned),
                 admitted_bars: stored.admitted_bars.into_owned(),
