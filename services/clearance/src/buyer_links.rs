@@ -2,6 +2,7 @@
 //!
 //! It may call [`cases`](crate::cases), [`certificates`](crate::certificates), [`trade`](crate::trade) and [`papers`](crate::papers).
 
+mod error;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod store;

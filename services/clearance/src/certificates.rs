@@ -2,6 +2,7 @@
 //!
 //! It may call [`cases`](crate::cases) and [`licences`](crate::licences).
 
+pub(crate) mod error;
 pub mod fsck;
 pub(crate) mod issuer;
 pub(crate) mod keys;

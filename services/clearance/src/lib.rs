@@ -32,11 +32,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 pub use cases::archive::{MASTER_KEY, OLD_MASTER_KEY, document_key_file};
+pub use certificates::error::IssuerError;
 pub use certificates::fsck;
 pub use certificates::issuer::log_name;
 pub use certificates::keys::root_key_file;
 pub use config::Config;
-pub use error::Error;
+pub use error::{Error, FeatureError};
 pub use peers::Peers;
 
 use tokio::sync::Notify;

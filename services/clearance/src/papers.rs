@@ -2,6 +2,7 @@
 //!
 //! It may call [`cases`](crate::cases), [`licences`](crate::licences) and [`trade`](crate::trade).
 
+pub(crate) mod error;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod store;

@@ -4,14 +4,11 @@
 pub(crate) mod repeats;
 pub(crate) mod trade;
 
-use std::pin::Pin;
-
-use futures::Stream;
 use tongguan_access::caller;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_clearance_server::ExportClearance;
 use tongguan_cars::evidence::{encode_car_readings, encode_findings};
-use tonic::{Request, Response, Status};
+use tonic::{Request, Response};
 
 use crate::cases::rpc::{document_files, watch};
 use crate::cases::service::callers::RecordId;
@@ -26,11 +23,8 @@ use crate::papers::wire::encode_reviewed_batch;
 use crate::services::Services;
 use crate::trade::wire::application::encode_application;
 use crate::trade::wire::scan_comparison::decode_match_request;
-use crate::wire::decode_id;
+use crate::wire::{ResponseStream, RpcResult, decode_id};
 use crate::{cases, certificates, licences, supervision};
-
-pub(crate) type ResponseStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
-pub(crate) type RpcResult<T> = Result<Response<T>, Status>;
 
 /// Implements the server from two lists of methods: those of a known caller, and those that need no token. Each method has an
 /// expression for its response, which can use the names between the bars.

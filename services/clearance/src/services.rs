@@ -31,6 +31,7 @@ use crate::error::Error;
 use crate::licences::service::Licences;
 use crate::licences::store::LicenceStore;
 use crate::manufacturers::Manufacturers;
+use crate::papers::error::PaperError;
 use crate::papers::service::Papers;
 use crate::papers::store::PaperStore;
 use crate::papers::store::sale_records::StoredSales;
@@ -94,8 +95,7 @@ impl Services {
 
         let peers = PeerClients::new(&config, manufacturers, peers, access);
         let archive = DocumentArchive::new(&config)?;
-        let library =
-            ConfiguredLibrary::read(&config.papers_folder).map_err(Error::PapersFolder)?;
+        let library = ConfiguredLibrary::read(&config.papers_folder).map_err(PaperError::Folder)?;
         let config = Arc::new(config);
         let wake_worker = Arc::new(Notify::new());
         let tenant_added = Arc::new(Notify::new());

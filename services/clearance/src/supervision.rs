@@ -2,6 +2,7 @@
 //!
 //! It may call [`cases`](crate::cases) and [`certificates`](crate::certificates).
 
+mod error;
 pub(crate) mod service;
 pub(crate) mod store;
 pub(crate) mod wire;

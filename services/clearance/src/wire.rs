@@ -3,11 +3,18 @@
 pub(crate) mod numbers;
 pub(crate) mod pages;
 
+use std::pin::Pin;
+
+use futures::Stream;
 use time::Date;
 use tongguan_api::google::r#type::Date as PbDate;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::{FieldFault, PartialDate};
+use tonic::{Response, Status};
 use uuid::Uuid;
+
+pub(crate) type ResponseStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
+pub(crate) type RpcResult<T> = Result<Response<T>, Status>;
 
 const MAX_REQUEST_ID_CHARS: usize = 64;
 pub(crate) const MAX_REASON_CHARS: usize = 1_000;

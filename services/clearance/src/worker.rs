@@ -30,6 +30,7 @@ use tongguan_storage::lease::{LeaseTerms, TakeoverLimit};
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use tracing::{Instrument as _, info_span};
 
+use crate::cases::error::CaseError;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
@@ -267,7 +268,7 @@ impl Worker {
         let (count, should_release) = match result {
             Ok(released) => (1, !released),
             // Another caller may have changed the case meanwhile, such as an exporter who withdrew it. Nothing is lost.
-            Err(Error::Illegal(_) | Error::WriteConflict { .. }) => (1, true),
+            Err(error) if error.downcast_ref().is_some_and(CaseError::is_overtaken) => (1, true),
             Err(error) => {
                 tracing::warn!(%error, case = %claim.id, "a case could not be processed; it is tried again");
                 // A conflict with another writer ends soon. After other errors, the case keeps its lease, which delays the retry.
@@ -404,7 +405,7 @@ fn expire_reservation_or_certificate(
     // `issued.state` is already as of now, so a live certificate of a reserved case means that the reservation has run out.
     let has_ended = expired || reserved && issued.state == CertificateState::Live;
     if !has_ended {
-        return Err(Error::WriteConflict { id: case.id });
+        return Err(CaseError::WriteConflict { id: case.id }.into());
     }
 
     if reserved {

@@ -33,6 +33,18 @@ const CLEARANCE: Features = &[
     ("invariants", &["cases", "certificates"]),
 ];
 
+/// Modules of clearance that its features build on. They import no feature.
+const BELOW_FEATURES: [&str; 6] = [
+    "config",
+    "error",
+    "manufacturers",
+    "metrics",
+    "peers",
+    "wire",
+];
+/// Modules of clearance that join its features. No feature imports them.
+const ABOVE_FEATURES: [&str; 3] = ["rpc", "services", "startup"];
+
 /// Returns the features of the crate in the folder `package`. A small service has none.
 pub(super) fn features_of(package: &str) -> Features {
     match package {
@@ -76,7 +88,37 @@ pub(super) fn check_feature_imports(sources: &[SourceFile]) -> Vec<Violation> {
     let in_files = sources
         .iter()
         .flat_map(|source| check_file(source, features_of(source.package())));
-    in_tables.chain(in_files).collect()
+    let upwards = sources.iter().flat_map(check_shared_modules_of_clearance);
+    in_tables.chain(in_files).chain(upwards).collect()
+}
+
+/// Finds imports that run up from a shared module to a feature, or from either to a module that joins the features.
+fn check_shared_modules_of_clearance(source: &SourceFile) -> Vec<Violation> {
+    let level_of = |module: &str| match module {
+        _ if BELOW_FEATURES.contains(&module) => Some(0),
+        _ if is_feature(CLEARANCE, module) => Some(1),
+        _ if ABOVE_FEATURES.contains(&module) => Some(2),
+        _ => None,
+    };
+    let Some(own_level) = module_segments(source)
+        .filter(|_| source.package() == "services/clearance")
+        .and_then(|module| level_of(module[0]))
+    else {
+        return Vec::new();
+    };
+
+    imported_paths(source)
+        .into_iter()
+        .filter(|path| path.segments.first().copied().and_then(level_of) > Some(own_level))
+        .map(|path| Violation {
+            place: format!(
+                "{}:{}",
+                source.path,
+                line_number(&source.shipped, path.offset)
+            ),
+            reason: format!("{} lies above this module", path.segments[0]),
+        })
+        .collect()
 }
 
 fn check_order(features: Features) -> Vec<Violation> {
@@ -126,7 +168,7 @@ fn check_file(source: &SourceFile, features: Features) -> Vec<Violation> {
 }
 
 mod tests {
-    use super::{Features, SourceFile, check_file, check_order};
+    use super::{Features, SourceFile, check_file, check_order, check_shared_modules_of_clearance};
 
     const SHOP: Features = &[("stock", &[]), ("orders", &["stock"])];
 
@@ -143,6 +185,22 @@ mod tests {
             let source = SourceFile::new(&format!("services/shop/src/{module}"), text);
 
             let violations = check_file(&source, SHOP);
+
+            assert_eq!(violations.len(), expected, "{module}: {violations:?}");
+        }
+    }
+
+    #[test]
+    fn import_that_runs_up_in_clearance_is_reported() {
+        for (module, text, expected) in [
+            ("error.rs", "use crate::cases::error::CaseError;", 1),
+            ("cases/rpc.rs", "use crate::rpc::repeats;", 1),
+            ("cases/rpc.rs", "use crate::{error, peers, wire};", 0),
+            ("peers.rs", "use crate::domain::cases::Case;", 0),
+        ] {
+            let source = SourceFile::new(&format!("services/clearance/src/{module}"), text);
+
+            let violations = check_shared_modules_of_clearance(&source);
 
             assert_eq!(violations.len(), expected, "{module}: {violations:?}");
         }

@@ -8,7 +8,7 @@ use super::service::BuyerLinks;
 use super::wire;
 use crate::cases::service::callers::RecordId;
 use crate::papers::wire::encode_file;
-use crate::rpc::RpcResult;
+use crate::wire::RpcResult;
 use crate::wire::decode_id;
 
 pub(crate) async fn list_buyer_links(

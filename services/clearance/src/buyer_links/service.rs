@@ -13,6 +13,8 @@ use uuid::Uuid;
 
 pub(crate) use self::downloads::BuyerFile;
 use super::store::{BuyerLink, BuyerLinkStore, LinkHandover};
+use crate::buyer_links::error::LinkError;
+use crate::cases::error::CaseError;
 use crate::cases::service::Cases;
 use crate::cases::service::findings::{Disclosure, evidence_for_exporter};
 use crate::cases::service::judge::Judge;
@@ -32,6 +34,7 @@ use crate::error::Error;
 use crate::papers::service::Papers;
 use crate::papers::service::for_buyers::CarDescription;
 use crate::peers::{ChargeEstimate, PeerClients, default_on_outage};
+use crate::trade::error::TradeError;
 use crate::trade::service::{Car, Trade};
 use crate::trade::store::lists::CarFilter;
 
@@ -206,7 +209,7 @@ impl BuyerLinks {
         id: Uuid,
     ) -> Result<BuyerLink, Error> {
         let link = self.store.find_buyer_link(&caller.tenant, id).await?;
-        let not_found = || Error::TradeRecordNotFound { kind: "link" };
+        let not_found = || Error::from(TradeError::RecordNotFound { kind: "link" });
         let mut link = link.ok_or_else(not_found)?;
         // The earlier cases of a sale keep a credit code that was corrected since.
         let linked = self.trade.read_car(&caller.tenant, link.case_id).await?;
@@ -220,7 +223,9 @@ impl BuyerLinks {
             .get_case(caller, sales.current_case(link.case_id))
             .await
         {
-            Err(Error::CaseNotFound { .. }) => return Err(not_found()),
+            Err(error) if let Some(CaseError::NotFound { .. }) = error.downcast_ref() => {
+                return Err(not_found());
+            }
             case => case?,
         };
         ensure_exporter_of_record(caller, &case.exporter.code)?;
@@ -404,7 +409,7 @@ impl BuyerLinks {
             .store
             .find_buyer_link_by_secret(&hash_secret(secret))
             .await?
-            .ok_or(Error::BuyerLinkInvalid)?;
+            .ok_or(LinkError::Invalid)?;
         let linked = self.trade.read_car(&link.tenant_id, link.case_id).await?;
         let sales = self
             .cases
@@ -416,7 +421,7 @@ impl BuyerLinks {
         let sale = car.trade.terms_of_sale();
         link.compare_buyer(&sale);
         if !link.is_active(self.clock.now()) {
-            return Err(Error::BuyerLinkInvalid);
+            return Err(LinkError::Invalid.into());
         }
 
         if link.buyer.is_empty() && !sale.buyer_name().is_empty() {

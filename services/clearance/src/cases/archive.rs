@@ -14,6 +14,7 @@ use tongguan_storage::seal::{
 };
 use tongguan_storage::{self as storage, Database, On, Vault};
 
+use crate::cases::error::FileError;
 use crate::config::Config;
 use crate::error::Error;
 
@@ -112,10 +113,10 @@ impl DocumentArchive {
         if self.can_keep_secrets(database).await? {
             return Ok(());
         }
-        Err(Error::FileNotAccepted(format!(
+        Err(FileError::NotAccepted(format!(
             "this installation has no key to encrypt it: the operator puts 64 random hex digits into {MASTER_KEY} in the folder \
              clearance.service.keys of every replica, and restarts them"
-        )))
+        )).into())
     }
 
     /// False if this installation needs a master key, and has only the publicly known one.

@@ -27,6 +27,7 @@ use tongguan_storage::StreamWatch;
 use tongguan_vocabulary::{Clock, Country, FieldFault, Ids, StreamCursor, Vin};
 use uuid::Uuid;
 
+use crate::cases::error::CaseError;
 use crate::cases::store::events::EventRow;
 use crate::cases::store::exports::ExportGate;
 use crate::cases::store::list::CaseFilter;
@@ -184,10 +185,10 @@ impl Cases {
                 .find_exported_vehicles(&caller.tenant, &[vin], ExportGate::Decision)
                 .await?;
             if exported.contains(&true) {
-                return Err(Error::VehicleExported { vin });
+                return Err(CaseError::VehicleExported { vin }.into());
             }
             return match self.store.find_open_case(&caller.tenant, vin).await? {
-                Some(_) => Err(Error::CaseOpen { vin }),
+                Some(_) => Err(CaseError::AlreadyOpen { vin }.into()),
                 None => Ok(case),
             };
         }
@@ -257,7 +258,7 @@ impl Cases {
         }
         response
             .into_document()
-            .ok_or(Error::DocumentNotFound { id })
+            .ok_or_else(|| CaseError::DocumentNotFound { id }.into())
     }
 
     /// Previews the differences and contradictions between the documents, the case, the registry and the inspection, and stores
@@ -343,7 +344,7 @@ impl Cases {
             .find_case(&caller.tenant, id)
             .await?
             .filter(|case| ensure_visible(caller, case).is_ok())
-            .ok_or(Error::CaseNotFound { id })
+            .ok_or_else(|| CaseError::NotFound { id }.into())
     }
 
     /// Lists the events of one case, oldest first.

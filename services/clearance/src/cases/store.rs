@@ -49,6 +49,7 @@ use tongguan_storage::{Database, IdempotentRequest, Result, build_query, chunks,
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 use uuid::Uuid;
 
+use crate::cases::error::CaseError;
 use crate::domain::cases::Case;
 use crate::domain::cases::sale::CaseOutline;
 use crate::error::Error;
@@ -192,7 +193,7 @@ impl CaseStore {
             let sales = sales::choose_sales(tx, &context.tenant, outlines).await?;
             write::insert_cases(tx, context, &mut writes, &sales).await?;
             if writes.is_empty() {
-                return Err(Error::CaseOpen { vin: case.vin });
+                return Err(CaseError::AlreadyOpen { vin: case.vin }.into());
             }
 
             follow::subscribe_tenant_to_peers(tx, &context.tenant).await?;

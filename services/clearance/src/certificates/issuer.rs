@@ -17,6 +17,7 @@ use tongguan_certificate::{
 };
 use tongguan_rpc::Tasks;
 
+use crate::certificates::error::IssuerError;
 use crate::certificates::keys::{IssuerKey, IssuerKeys};
 use crate::certificates::knowledge::Knowledge;
 use crate::certificates::store::IssuedCertificate;
@@ -67,7 +68,7 @@ pub(crate) struct Issuer {
 pub fn log_name(config: &Config) -> Result<String, Error> {
     let name = format!("{}/log", config.issuer);
     if !NoteKey::is_valid_name(&name) {
-        return Err(Error::IssuerName(config.issuer.clone()));
+        return Err(IssuerError::Name(config.issuer.clone()).into());
     }
     Ok(name)
 }
@@ -93,10 +94,11 @@ impl Issuer {
         let configured_size = config.status_list_capacity();
         let stored_size = store.init_status_list_size(configured_size).await?;
         if stored_size != configured_size {
-            return Err(Error::ListSize {
+            return Err(IssuerError::ListSize {
                 stored: stored_size,
                 requested: configured_size,
-            });
+            }
+            .into());
         }
 
         let witnesses = Witnesses::new(config)?;
@@ -114,7 +116,7 @@ impl Issuer {
         if let Some(signed) = last.and_then(|note| open_checkpoint(&note, logs.chain([&log_key])))
             && tree.find_checkpoint_mismatch(signed.checkpoint()).is_some()
         {
-            return Err(Error::LogDamaged);
+            return Err(IssuerError::LogDamaged.into());
         }
 
         if stored
@@ -177,13 +179,16 @@ impl Issuer {
             .collect_cosignatures(&self.tree, signed)
             .await
         {
-            Err(Error::WitnessDisagrees { seen, stored, .. })
-                if seen > stored && self.lock_current_tree().await?.size() >= seen =>
+            Err(error)
+                if let Some(&IssuerError::WitnessDisagrees { seen, stored, .. }) =
+                    error.downcast_ref()
+                    && seen > stored
+                    && self.lock_current_tree().await?.size() >= seen =>
             {
                 // Another process was faster and sent a longer log. The next round sends the common log.
                 return Ok(());
             }
-            Err(error @ Error::WitnessDisagrees { .. }) => {
+            Err(error) if let Some(IssuerError::WitnessDisagrees { .. }) = error.downcast_ref() => {
                 let reason = self.keys.block.get_or_init(|| error.to_string());
                 tracing::error!(
                     why = reason,
@@ -205,9 +210,10 @@ impl Issuer {
     pub(crate) fn ensure_signing_not_blocked(&self) -> Result<(), Error> {
         match self.keys.block.get() {
             None => Ok(()),
-            Some(reason) => Err(Error::Barred {
+            Some(reason) => Err(IssuerError::Barred {
                 why: reason.clone(),
-            }),
+            }
+            .into()),
         }
     }
 
@@ -246,7 +252,7 @@ impl Issuer {
     pub(crate) async fn latest_checkpoint(&self) -> Result<SignedCheckpoint, Error> {
         self.ensure_signing_not_blocked()?;
         if self.witnesses.quorum > 0 {
-            return read_cloned(&self.cosigned).ok_or(Error::NotCosigned);
+            return read_cloned(&self.cosigned).ok_or_else(|| IssuerError::NotCosigned.into());
         }
 
         let unsigned = self.unsigned_checkpoint_of(&*self.lock_current_tree().await?);

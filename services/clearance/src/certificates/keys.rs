@@ -16,6 +16,7 @@ use std::sync::{Arc, OnceLock};
 use tongguan_certificate::{Algorithm, FileKey, KeyId, PublicKey, Signature, Signer};
 use tongguan_storage::secret::read_or_create;
 
+use crate::certificates::error::IssuerError;
 use crate::config::Config;
 use crate::error::Error;
 use pkcs11::Pkcs11Token;
@@ -57,7 +58,7 @@ impl IssuerKey {
         name: &str,
         block: &SigningBlockReason,
     ) -> Result<Self, Error> {
-        let queue = SigningQueue::start(name).map_err(|source| Error::Key {
+        let queue = SigningQueue::start(name).map_err(|source| IssuerError::Key {
             file: name.to_owned(),
             source,
         })?;
@@ -192,9 +193,10 @@ impl IssuerKeys {
                 log,
                 block: signing_block,
             }),
-            _ => Err(Error::KeysMissing {
+            _ => Err(IssuerError::KeysMissing {
                 files: missing_files,
-            }),
+            }
+            .into()),
         }
     }
 }
@@ -248,8 +250,8 @@ fn parse_key_file(path: &Path, algorithm: Algorithm, der: &[u8]) -> Result<FileK
 }
 
 fn key_file_error(path: &Path, source: std::io::Error) -> Error {
-    Error::Key {
+    Error::from(IssuerError::Key {
         file: path.display().to_string(),
         source,
-    }
+    })
 }

@@ -8,6 +8,7 @@ use tongguan_storage::process_mark::RememberedMark;
 use tongguan_storage::{Database, count_opened_connections, losses};
 use tongguan_vocabulary::Tenant;
 
+use crate::cases::error::CaseError;
 use crate::cases::store::restored_copy::is_held_after_loss;
 use crate::error::Error;
 
@@ -130,7 +131,7 @@ impl Knowledge {
 
         // The operator may have acknowledged the loss a moment ago.
         if holds(self.find_losses().await?) && holds(Box::pin(self.read_hold_and_losses()).await?) {
-            return Err(Error::HeldAfterLoss);
+            return Err(CaseError::HeldAfterLoss.into());
         }
         Ok(())
     }

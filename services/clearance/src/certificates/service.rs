@@ -41,6 +41,7 @@ use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::store::CaseStore;
+use crate::certificates::error::CertificateError;
 use crate::certificates::issuer::{Issuer, SignedStatusList};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
 use crate::config::Config;
@@ -107,7 +108,7 @@ impl Certificates {
             .store
             .find_certificate(&caller.tenant, id)
             .await?
-            .ok_or(Error::CertificateNotFound { id })?;
+            .ok_or(CertificateError::NotFound { id })?;
 
         let exporter = issued.record["exporter"].as_str().unwrap_or_default();
         if !self
@@ -115,7 +116,7 @@ impl Certificates {
             .may_read_record(caller, exporter, vec![issued.case])
             .await?
         {
-            return Err(Error::CertificateNotFound { id });
+            return Err(CertificateError::NotFound { id }.into());
         }
         Ok(self.with_expiry_applied(issued))
     }
@@ -315,14 +316,14 @@ impl Certificates {
     pub(crate) async fn status_list(&self, name: String) -> Result<Arc<SignedStatusList>, Error> {
         let now = self.clock.without_offset().now();
         let list = self.issuer.status_list(&name, now).await?;
-        list.ok_or(Error::StatusListNotFound { name })
+        list.ok_or_else(|| CertificateError::StatusListNotFound { name }.into())
     }
 
     pub(crate) async fn read_log_tile(&self, path: &str) -> Result<Vec<u8>, Error> {
         self.issuer
             .read_tile(path)
             .await?
-            .ok_or(Error::TileNotFound)
+            .ok_or_else(|| CertificateError::TileNotFound.into())
     }
 
     pub(crate) async fn log_checkpoint(&self) -> Result<SignedCheckpoint, Error> {

@@ -33,6 +33,7 @@ use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, SavedCertificate, answer_once};
+use crate::certificates::error::CertificateError;
 use crate::domain::cases::Case;
 use crate::domain::cases::current_judgement::CurrentJudgement;
 use crate::domain::certificates::car::{Arrival, BorderRecord, CarComparison};
@@ -317,7 +318,7 @@ impl CertificateStore {
             let mut tracked = lock_case(tx, &context.tenant, claim.id).await?;
             let mut issued = read_certificate(tx, &context.tenant, id)
                 .await?
-                .ok_or(Error::CertificateNotFound { id })?;
+                .ok_or(CertificateError::NotFound { id })?;
 
             let event = change(&mut issued, &mut tracked.case)?;
             let event = event.with_saved(save_certificate(tx, context, &issued).await?);
@@ -418,7 +419,7 @@ pub(crate) async fn lock_case_and_certificate(
     tenant: &Tenant,
     id: Uuid,
 ) -> Result<(TrackedCase, IssuedCertificate), Error> {
-    let missing = || Error::CertificateNotFound { id };
+    let missing = || Error::from(CertificateError::NotFound { id });
     let case = read_certificate(tx, tenant, id)
         .await?
         .ok_or_else(missing)?
@@ -475,7 +476,7 @@ pub(crate) async fn save_certificate(
             declaration,
         })
     } else {
-        Err(Error::CertificateNotFound { id: issued.id })
+        Err(CertificateError::NotFound { id: issued.id }.into())
     }
 }
 

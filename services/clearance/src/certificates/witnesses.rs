@@ -13,6 +13,7 @@ use tongguan_certificate::log::witness::AddCheckpoint;
 use tongguan_certificate::{NoteKey, NoteKeyKind, SignedCheckpoint, Tree};
 use tongguan_rpc::build_http_client;
 
+use crate::certificates::error::IssuerError;
 use crate::config::Config;
 use crate::error::Error;
 
@@ -166,10 +167,12 @@ impl Witnesses {
         signed: &SignedCheckpoint,
     ) -> Result<Option<String>, Error> {
         let size = signed.checkpoint().size;
-        let disagreement = |seen: u64| Error::WitnessDisagrees {
-            witness: witness.key.name().to_owned(),
-            seen,
-            stored: size,
+        let disagreement = |seen: u64| {
+            Error::from(IssuerError::WitnessDisagrees {
+                witness: witness.key.name().to_owned(),
+                seen,
+                stored: size,
+            })
         };
 
         // The first try uses the size that the witness presumably saw, the second the size that it reports.

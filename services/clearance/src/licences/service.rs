@@ -17,6 +17,7 @@ use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
+use crate::cases::error::CaseError;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
@@ -24,6 +25,7 @@ use crate::cases::store::{AuditEvent, CaseStore};
 use crate::domain::cases::{Case, State};
 use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 use crate::licences::store::LicenceStore;
 use crate::licences::store::{ensure_state, illegal_step_error};
 use requests::{AddToBatchRequest, BatchStepRequest, NewBatch};
@@ -48,12 +50,13 @@ impl Licences {
         request_id: &str,
         request: NewBatch,
     ) -> Result<Batch, Error> {
-        let exporter = caller
-            .organisation
-            .clone()
-            .ok_or_else(|| Error::NotExporterOfRecord {
-                exporter: "of the batch".to_owned(),
-            })?;
+        let exporter =
+            caller
+                .organisation
+                .clone()
+                .ok_or_else(|| CaseError::NotExporterOfRecord {
+                    exporter: "of the batch".to_owned(),
+                })?;
         let context = self.callers.change_context(caller);
 
         let batch = Batch::open(
@@ -229,7 +232,7 @@ impl Licences {
             .store
             .find_batch(&caller.tenant, id)
             .await?
-            .ok_or(Error::BatchNotFound { id })?;
+            .ok_or(LicenceError::BatchNotFound { id })?;
 
         let cases = batch.lines.iter().map(|line| line.case).collect();
         if !self
@@ -237,7 +240,7 @@ impl Licences {
             .may_read_record(caller, &batch.exporter, cases)
             .await?
         {
-            return Err(Error::BatchNotFound { id });
+            return Err(LicenceError::BatchNotFound { id }.into());
         }
         Ok(batch)
     }
@@ -273,7 +276,7 @@ impl Licences {
 /// Fails unless the caller is the batch's exporter of record. Other exporters in the same tenant get NotFound.
 fn ensure_own_batch(caller: &Caller, batch: &Batch) -> Result<(), Error> {
     if !caller.can_see_party(&batch.exporter) {
-        return Err(Error::BatchNotFound { id: batch.id });
+        return Err(LicenceError::BatchNotFound { id: batch.id }.into());
     }
     ensure_exporter_of_record(caller, &batch.exporter)
 }
@@ -288,12 +291,12 @@ fn add_visible_cases_to_batch(
         .iter()
         .find(|case| ensure_visible(caller, case).is_err())
     {
-        return Err(Error::CaseNotFound { id: hidden.id });
+        return Err(CaseError::NotFound { id: hidden.id }.into());
     }
 
     batch
         .add_cases(cases)
-        .map_err(|problems| Error::BatchRule { problems })?;
+        .map_err(|problems| LicenceError::BatchRule { problems })?;
     for case in cases.iter_mut() {
         case.batch = Some(batch.id);
     }

@@ -15,6 +15,7 @@ use tongguan_storage::{
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
+use crate::cases::error::CaseError;
 use crate::cases::store::case::{AuditEntry, TrackedCase, lock_cases};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::write::write_cases;
@@ -22,6 +23,7 @@ use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, answer_once};
 use crate::domain::cases::Case;
 use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 const SELECT_BATCH: &str = "
     select case when packed is null then body end, packed
@@ -110,7 +112,7 @@ impl LicenceStore {
         let changed = answer_once!("batch", self.db, idempotency, |tx| {
             let mut batch = read_batch(tx, &context.tenant, id, true)
                 .await?
-                .ok_or(Error::BatchNotFound { id })?;
+                .ok_or(LicenceError::BatchNotFound { id })?;
             apply_batch_changes(tx, context, &mut batch, cases, changes).await?;
             save_batch(tx, context, &mut batch).await?;
             batch
@@ -118,7 +120,7 @@ impl LicenceStore {
 
         match changed {
             Err(Error::Storage(error)) if error.is_unique_violation() => {
-                Err(Error::licence_number_taken())
+                Err(LicenceError::number_taken().into())
             }
             other => other,
         }
@@ -173,11 +175,11 @@ pub(crate) async fn record_customs_clearance(
 ) -> Result<(), Error> {
     let mut batch = read_batch(tx, &context.tenant, id, used)
         .await?
-        .ok_or(Error::BatchNotFound { id })?;
+        .ok_or(LicenceError::BatchNotFound { id })?;
 
     let cleared = batch
         .record_customs_declaration(declaration, used)
-        .map_err(|problem| Error::LicenceRule {
+        .map_err(|problem| LicenceError::LicenceRule {
             problems: vec![problem],
         })?;
 
@@ -207,7 +209,7 @@ async fn apply_batch_changes(
     let locked = lock_cases(tx, &context.tenant, &ids, added_cases).await?;
     let is_locked = |id: Uuid| locked.iter().any(|tracked| tracked.case.id == id);
     if let Some(id) = ids.iter().copied().find(|id| !is_locked(*id)) {
-        return Err(Error::CaseNotFound { id });
+        return Err(CaseError::NotFound { id }.into());
     }
 
     let (mut cases, stored): (Vec<Case>, Vec<_>) = locked
@@ -305,9 +307,9 @@ pub(crate) fn ensure_state(
 }
 
 pub(crate) fn illegal_step_error(batch: &Batch, step: &'static str) -> Error {
-    Error::BatchIllegal {
+    Error::from(LicenceError::BatchIllegal {
         state: batch.state.as_str(),
         step,
         legal: batch.state.allowed_rpcs(),
-    }
+    })
 }

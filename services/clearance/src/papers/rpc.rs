@@ -11,8 +11,8 @@ use tonic::{Request, Response};
 use crate::cases::wire::document_files::encode_chunks;
 use crate::papers::service::Papers;
 use crate::papers::wire::{self, issued};
-use crate::rpc::{ResponseStream, RpcResult};
 use crate::trade::wire::decode_page;
+use crate::wire::{ResponseStream, RpcResult};
 
 /// The gRPC server of `ExportPapers`.
 pub(crate) struct PapersHandlers {

@@ -23,6 +23,7 @@ use tongguan_papers::ConfiguredLibrary;
 use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
+use crate::cases::error::CaseError;
 use crate::cases::service::callers::{Callers, RecordId};
 use crate::cases::service::document_files::DocumentFiles;
 use crate::cases::service::judge::Judge;
@@ -32,6 +33,7 @@ use crate::cases::store::document_files::DocumentFileStore;
 use crate::domain::cases::Case;
 use crate::domain::licences::Batch;
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 use crate::licences::service::Licences;
 use crate::licences::store::LicenceStore;
 use crate::papers::store::PaperStore;
@@ -171,11 +173,11 @@ impl Papers {
             let index = found
                 .iter()
                 .position(|case| case.id == id)
-                .ok_or(Error::CaseNotFound { id })?;
+                .ok_or(CaseError::NotFound { id })?;
             let case = found.swap_remove(index);
             // The error for a batch must not name a case that the caller cannot see.
             ensure_visible(caller, &case).map_err(|error| match &batch {
-                Some(batch) => Error::BatchNotFound { id: batch.id },
+                Some(batch) => LicenceError::BatchNotFound { id: batch.id }.into(),
                 None => error,
             })?;
             cases.push(case);

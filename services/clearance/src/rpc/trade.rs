@@ -19,12 +19,12 @@ use crate::error::Error;
 use crate::licences::wire::encode_batch;
 use crate::papers::service::Papers;
 use crate::papers::wire::encode_reviewed_batch;
-use crate::rpc::RpcResult;
 use crate::rpc::repeats::{RepeatableWrite, RunningWrites};
 use crate::sales::service::Sales;
 use crate::sales::wire as sales;
 use crate::trade::service::Trade;
 use crate::trade::wire::{cars, contracts, decode_page, requests};
+use crate::wire::RpcResult;
 use crate::wire::decode_id;
 
 /// The gRPC server of `ExportTrade`.

@@ -15,6 +15,7 @@ use uuid::Uuid;
 
 use super::store::{ChangedSale, SaleChange, SaleStore, SaleWrite};
 use crate::buyer_links::service::BuyerLinks;
+use crate::cases::error::CaseError;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::domain::cases::calendar::GuardedTime;
 use crate::domain::cases::{Event, State, state_chart};
@@ -24,7 +25,9 @@ use crate::domain::trade::warning::SaleWarning;
 use crate::domain::trade::{Contract, Price};
 use crate::error::Error;
 use crate::papers::service::Papers;
+use crate::sales::error::SaleError;
 use crate::supervision::service::officers::Officers;
+use crate::trade::error::TradeError;
 use crate::trade::service::cars::ensure_price_fits_currency;
 use crate::trade::service::{Car, CarResult, Trade};
 use crate::trade::store::follow_ups::{FollowUp, FollowUpKind};
@@ -143,14 +146,14 @@ impl Sales {
             .await?
             .is_some()
         {
-            return Err(Error::CaseOpen { vin });
+            return Err(CaseError::AlreadyOpen { vin }.into());
         }
         let vehicles = self.trade.read_vehicles(&caller.tenant, &[vin]).await?;
         if vehicles
             .get(&vin)
             .is_none_or(|vehicle| vehicle.is_held_by_other_than(&car.case.exporter.code))
         {
-            return Err(Error::VehicleNotRegistered { vin });
+            return Err(TradeError::VehicleNotRegistered { vin }.into());
         }
 
         let follow_up = self.trade.new_follow_up(caller, FollowUpKind::SettlePapers);
@@ -354,7 +357,7 @@ fn plan_change<'a>(
     let standing = find_standing(StandingInput::without_judgement(&car.case, time));
     let is_held_by_clock = car.case.is_certified() && matches!(standing, Standing::HeldByClock);
     if is_held_by_clock && !may_revoke {
-        return Err(Error::ExpiryHeldByClock);
+        return Err(SaleError::ExpiryHeldByClock.into());
     }
 
     let (replacement, ends_sale) = match request {
@@ -371,9 +374,10 @@ fn plan_change<'a>(
             let gives_up_licence = is_held_by_clock
                 || may_revoke && matches!(state, State::Certified | State::Invalidated);
             if state != State::Expired && !gives_up_licence {
-                return Err(Error::NotExpired {
+                return Err(SaleError::NotExpired {
                     state: state.as_str(),
-                });
+                }
+                .into());
             }
             // If the contract has another buyer by now, this is another sale, which must not get the papers of the first.
             match &car.trade.contract {

@@ -8,6 +8,7 @@ use tongguan_vocabulary::Ids;
 use uuid::Uuid;
 
 use crate::buyer_links::store::end_links_of_case;
+use crate::cases::error::CaseError;
 use crate::cases::store::case::lock_case;
 use crate::cases::store::file_owners::move_file_owners;
 use crate::cases::store::sales::{lock_sales, record_corrected_vin};
@@ -215,8 +216,8 @@ impl SaleStore {
             .pop()
         {
             Some(OpenCarOutcome::Opened) => Ok(id),
-            Some(OpenCarOutcome::AlreadyOpen) => Err(Error::CaseOpen { vin }),
-            Some(OpenCarOutcome::Exported) | None => Err(Error::VehicleExported { vin }),
+            Some(OpenCarOutcome::AlreadyOpen) => Err(CaseError::AlreadyOpen { vin }.into()),
+            Some(OpenCarOutcome::Exported) | None => Err(CaseError::VehicleExported { vin }.into()),
         }
     }
 }
@@ -226,7 +227,7 @@ async fn leave_continued_sale(tx: &mut Tx, write: &SaleWrite<'_>) -> Result<Chan
     let (context, case) = (&write.context, &write.car.case);
     if write.change.ends_sale {
         if case.state != State::Withdrawn {
-            return Err(Error::CaseOpen { vin: case.vin });
+            return Err(CaseError::AlreadyOpen { vin: case.vin }.into());
         }
         end_links_of_case(tx, &context.tenant, case.id, None, context.at).await?;
     }

@@ -23,6 +23,7 @@ use tongguan_rpc::PageToken;
 use tongguan_vocabulary::{Clock, Ids, Tenant, Vin};
 use uuid::Uuid;
 
+use crate::cases::error::CaseError;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
@@ -80,7 +81,9 @@ pub(crate) struct RequestedCars<'a> {
 
 impl RequestedCars<'_> {
     pub(crate) fn get(&self, id: Uuid) -> Result<&Car, Error> {
-        self.by_id.get(&id).ok_or(Error::CaseNotFound { id })
+        self.by_id
+            .get(&id)
+            .ok_or_else(|| CaseError::NotFound { id }.into())
     }
 
     /// Returns the car with this id. Fails unless the caller is its exporter of record.
@@ -183,7 +186,7 @@ impl Trade {
         self.read_cars(tenant, &[id])
             .await?
             .remove(&id)
-            .ok_or(Error::CaseNotFound { id })
+            .ok_or_else(|| CaseError::NotFound { id }.into())
     }
 
     /// Like [`Trade::read_cars`], without the parts that the caller may not see.

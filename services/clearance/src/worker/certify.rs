@@ -17,6 +17,7 @@ use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::restored_copy::find_hold;
 use crate::cases::store::work::ClaimedCase;
+use crate::certificates::error::IssuerError;
 use crate::certificates::service::Certificates;
 use crate::certificates::service::issue::SigningRequest;
 use crate::certificates::store::issue::PendingCertificate;
@@ -299,7 +300,9 @@ impl Worker {
             .certificate_store
             .issue_certificates(&context, &mut pending_issues, &log)
             .await;
-        if matches!(outcome, Err(Error::LogDamaged)) {
+        if let Err(error) = &outcome
+            && let Some(IssuerError::LogDamaged) = error.downcast_ref()
+        {
             // This process knows entries of the log that the database lacks.
             let database = self.queue.database();
             hold_after_loss(database).await?;

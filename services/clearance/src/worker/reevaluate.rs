@@ -6,6 +6,7 @@ use time::Date;
 use tongguan_vocabulary::Tenant;
 
 use super::Worker;
+use crate::cases::error::CaseError;
 use crate::cases::service::judge::current_evidence::{CurrentEvidence, PackDigests};
 use crate::cases::service::judge::judging::{JudgedCase, Purpose};
 use crate::cases::store::work::ClaimedCase;
@@ -128,7 +129,7 @@ impl Worker {
                 }
                 // The next claim reads the evidence again.
                 _ => {
-                    let changed = Error::WriteConflict { id: claim.id };
+                    let changed = Error::from(CaseError::WriteConflict { id: claim.id });
                     results.push(((claim, tracked), Err(changed)));
                 }
             }

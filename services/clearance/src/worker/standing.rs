@@ -3,6 +3,7 @@
 use tongguan_vocabulary::Tenant;
 
 use super::Worker;
+use crate::cases::error::CaseError;
 use crate::cases::service::judge::evidence_set::EvidenceSet;
 use crate::cases::service::judge::judging::JudgedCase;
 use crate::cases::store::AuditEvent;
@@ -147,7 +148,7 @@ impl Worker {
         let saved = self.queue.save_updates(&context, &mut updates).await?;
         let [CaseUpdate { tracked, .. }] = updates;
         if saved.is_empty() {
-            return Err(Error::WriteConflict { id: claim.id });
+            return Err(CaseError::WriteConflict { id: claim.id }.into());
         }
         Ok(tracked.mark_as_stored())
     }

@@ -4,8 +4,10 @@ use time::Date;
 use tongguan_vocabulary::day_in_china;
 
 use super::Worker;
+use crate::cases::error::CaseError;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::claim::CaseClaim;
+use crate::certificates::error::CertificateError;
 use crate::certificates::service::exits::find_doubt_about_exit;
 use crate::certificates::service::standing::suspend_certificate;
 use crate::certificates::store::{CertificateChange, IssuedCertificate};
@@ -155,8 +157,11 @@ impl Worker {
             .await
         {
             // Another caller has changed the certificate or its standing, so the car is judged again.
-            Err(Error::Certificate(_) | Error::Stale(_)) => {
-                Err(Error::WriteConflict { id: claim.id })
+            Err(error)
+                if matches!(error.downcast_ref(), Some(CertificateError::Refused(_)))
+                    || matches!(error.downcast_ref(), Some(CaseError::Stale(_))) =>
+            {
+                Err(CaseError::WriteConflict { id: claim.id }.into())
             }
             result => result,
         }

@@ -14,6 +14,7 @@ use uuid::Uuid;
 
 use super::certify::CertifiableCase;
 use super::{Worker, expire_reservation_or_certificate};
+use crate::cases::error::CaseError;
 use crate::cases::store::case::TrackedCase;
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::{AuditEvent, CaseChange, ChangeContext};
@@ -145,7 +146,10 @@ async fn revoked_certificate_needs_no_inspection_confirmation() {
         .record_inspection_to_confirm(&claim, &tracked.case, "report-1")
         .await;
     assert!(
-        matches!(noted, Err(Error::WriteConflict { .. })),
+        matches!(
+            noted.as_ref().err().and_then(Error::downcast_ref),
+            Some(CaseError::WriteConflict { .. })
+        ),
         "{noted:?}"
     );
 }
@@ -184,7 +188,13 @@ async fn late_review_does_not_discard_a_proposed_refusal() {
 
     let late = worker.reopen_case(&claim, &as_judged, &change).await;
 
-    assert!(matches!(late, Err(Error::WriteConflict { .. })), "{late:?}");
+    assert!(
+        matches!(
+            late.as_ref().err().and_then(Error::downcast_ref),
+            Some(CaseError::WriteConflict { .. })
+        ),
+        "{late:?}"
+    );
     assert!(
         read_case()
             .await
@@ -232,7 +242,10 @@ async fn late_review_does_not_undo_a_reinstatement() {
     {
         let result = worker.suspend_case(&claim, judged, &question(reason)).await;
 
-        let is_judged_again = matches!(result, Err(crate::error::Error::WriteConflict { .. }));
+        let is_judged_again = matches!(
+            result.as_ref().err().and_then(Error::downcast_ref),
+            Some(CaseError::WriteConflict { .. })
+        );
         assert_eq!(is_judged_again, stays_usable, "{result:?}");
         let issued = worker
             .certificate_store

@@ -9,7 +9,7 @@ use tongguan_certificate::{
 };
 use tongguan_clearance::fsck::{RecordKind, fsck};
 use tongguan_clearance::restored::{continue_with_new_log_key, resume_issuing, suspend_issuing};
-use tongguan_clearance::{Config, Error};
+use tongguan_clearance::{Config, Error, IssuerError};
 use tongguan_storage::{Database, execute};
 use tongguan_testkit::{noon, on_every_database};
 use tongguan_vocabulary::{ClockOffset, Ids};
@@ -387,7 +387,10 @@ async fn startup_rejects_settings_that_would_invalidate_old_certificates(db: Dat
         ..folder.config()
     };
     let refused = TestEnv::try_with_config(db.clone(), smaller).await.err();
-    assert!(matches!(refused, Some(Error::ListSize { .. })));
+    assert!(matches!(
+        refused.as_ref().and_then(Error::downcast_ref),
+        Some(IssuerError::ListSize { .. })
+    ));
 
     let another = FileKey::generate(Algorithm::Es256).unwrap();
     let file = folder.0.join("root-es256.pk8");
@@ -395,7 +398,10 @@ async fn startup_rejects_settings_that_would_invalidate_old_certificates(db: Dat
     let refused = TestEnv::try_with_config(db.clone(), folder.config())
         .await
         .err();
-    assert!(matches!(refused, Some(Error::RootChanged)));
+    assert!(matches!(
+        refused.as_ref().and_then(Error::downcast_ref),
+        Some(IssuerError::RootChanged)
+    ));
 
     let named = Config {
         former_roots: vec![HexBytes(former.as_ref().try_into().unwrap())],

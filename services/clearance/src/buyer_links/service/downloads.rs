@@ -10,9 +10,10 @@ use crate::domain::cases::Case;
 use crate::domain::cases::evidence::GatheredEvidence;
 use crate::error::Error;
 use crate::papers::service::print::PaperFile;
+use crate::trade::error::TradeError;
 use crate::trade::service::Car;
 
-const NOT_FOUND: Error = Error::TradeRecordNotFound { kind: "file" };
+const NOT_FOUND: TradeError = TradeError::RecordNotFound { kind: "file" };
 
 /// A file that a link offers.
 pub(crate) struct BuyerFile {

@@ -9,7 +9,7 @@ use crate::cases::service::callers::RecordId;
 use crate::cases::service::document_files::DocumentFiles;
 use crate::cases::wire::document_files as wire;
 use crate::error::Error;
-use crate::rpc::{ResponseStream, RpcResult};
+use crate::wire::{ResponseStream, RpcResult};
 
 pub(crate) async fn upload_file(
     service: &DocumentFiles,

@@ -11,8 +11,8 @@ use tonic::{Response, Status};
 use crate::cases::service::Cases;
 use crate::cases::service::rights::Relation;
 use crate::cases::wire;
-use crate::rpc::{ResponseStream, RpcResult};
 use crate::wire::decode_id;
+use crate::wire::{ResponseStream, RpcResult};
 
 /// Streams the case events that the caller may see, from a resume token on, until the client leaves or the process stops.
 pub(crate) async fn watch_cases(

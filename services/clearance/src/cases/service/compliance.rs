@@ -5,6 +5,7 @@ use tongguan_access::Caller;
 use super::Cases;
 use super::requests::RecordComplianceRequest;
 use super::rights::ensure_exporter_of_record;
+use crate::cases::error::CaseError;
 use crate::domain::cases::compliance::RecordedComplianceStatus;
 use crate::error::Error;
 
@@ -65,6 +66,6 @@ impl Cases {
             .store
             .find_compliance_status(&caller.tenant, &exporter)
             .await?;
-        recorded.ok_or(Error::StandingNotFound { exporter })
+        recorded.ok_or_else(|| CaseError::StandingNotFound { exporter }.into())
     }
 }

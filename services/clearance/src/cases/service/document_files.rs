@@ -18,6 +18,7 @@ use super::Cases;
 use super::callers::Callers;
 use super::rights::{ensure_may_prepare_case, ensure_may_read_files, may_see_company};
 use crate::cases::archive::{self, DocumentArchive};
+use crate::cases::error::{CaseError, FileError};
 use crate::cases::store::document_files::{
     DocumentFile, DocumentFileStore, EncryptedFile, FileId, content_to_column,
 };
@@ -56,8 +57,11 @@ impl Upload<'_> {
             return Err(file_too_large_error(self.limit));
         }
         if self.bytes.len() + chunk.len() > LARGE_FILE_BYTES && self.permit.num_permits() == 1 {
-            self.permit
-                .merge(self.uploads.try_acquire().map_err(|_| Error::UploadsBusy)?);
+            self.permit.merge(
+                self.uploads
+                    .try_acquire()
+                    .map_err(|_| FileError::UploadsBusy)?,
+            );
         }
 
         self.bytes.extend_from_slice(chunk);
@@ -118,7 +122,7 @@ impl DocumentFiles {
             .archive
             .uploads
             .try_acquire()
-            .map_err(|_| Error::UploadsBusy)?;
+            .map_err(|_| FileError::UploadsBusy)?;
         Ok(Upload {
             id,
             is_attached,
@@ -157,10 +161,10 @@ impl DocumentFiles {
         if (other_bytes + size_bytes).unsigned_abs() <= quota {
             return Ok(());
         }
-        Err(Error::FileNotAccepted(format!(
+        Err(FileError::NotAccepted(format!(
             "the exporter has {other_bytes} bytes of files that no submitted case names, and {quota} are allowed \
              (clearance.service.max_unattached_bytes): submit their cases, or ask the operator to erase them"
-        )))
+        )).into())
     }
 
     /// Checks the whole file, and stores it. Storing the same file again changes nothing.
@@ -269,7 +273,7 @@ impl DocumentFiles {
             .documents
             .iter()
             .find(|document| document.id == document_id)
-            .ok_or(Error::DocumentNotFound { id: document_id })?;
+            .ok_or(CaseError::DocumentNotFound { id: document_id })?;
         let id = FileId {
             tenant: caller.tenant.clone(),
             exporter: self.exporter_of_upload(caller, Some(&case))?,
@@ -278,7 +282,7 @@ impl DocumentFiles {
 
         let file = self.store.confirm_file(&id).await?;
         file.filter(|file| file.erased_at.is_none())
-            .ok_or(Error::FileNotFound { sha256: id.sha256 })
+            .ok_or_else(|| FileError::NotFound { sha256: id.sha256 }.into())
     }
 
     /// Returns the file of a document to somebody who decides about its case. The read is recorded before a byte leaves.
@@ -301,7 +305,7 @@ impl DocumentFiles {
             .iter()
             .chain(&filed)
             .find(|document| document.id == document_id)
-            .ok_or(Error::DocumentNotFound { id: document_id })?;
+            .ok_or(CaseError::DocumentNotFound { id: document_id })?;
         self.open_file_of_case(caller, &case, document.sha256.clone(), purpose)
             .await
     }
@@ -339,7 +343,9 @@ impl DocumentFiles {
                 .decrypt_file(caller, case, sha256.clone(), PURPOSE.to_owned())
                 .await
             {
-                Err(Error::FileNotFound { .. }) => continue,
+                Err(error) if let Some(FileError::NotFound { .. }) = error.downcast_ref() => {
+                    continue;
+                }
                 opened => opened?,
             };
 
@@ -354,7 +360,7 @@ impl DocumentFiles {
                 limit: file.bytes.len(),
                 bytes: file.bytes.into(),
                 uploads: &self.archive.uploads,
-                permit: permit.map_err(|_| Error::UploadsBusy)?,
+                permit: permit.map_err(|_| FileError::UploadsBusy)?,
             })
             .await?;
         }
@@ -387,7 +393,7 @@ impl DocumentFiles {
                 &access,
             )
             .await?;
-        let (file, secret) = opened.ok_or_else(|| Error::FileNotFound {
+        let (file, secret) = opened.ok_or_else(|| FileError::NotFound {
             sha256: id.sha256.clone(),
         })?;
 
@@ -463,8 +469,10 @@ impl DocumentFiles {
         id: FileId,
         reason: String,
     ) -> Result<DocumentFile, Error> {
-        let not_found = || Error::FileNotFound {
-            sha256: id.sha256.clone(),
+        let not_found = || {
+            Error::from(FileError::NotFound {
+                sha256: id.sha256.clone(),
+            })
         };
         if !caller.can_see_party(&id.exporter) {
             return Err(not_found());
@@ -506,9 +514,9 @@ fn validate_uploaded_file(sha256: &str, bytes: &[u8]) -> Result<MediaType, Error
     let actual = Digest::of(bytes).to_string();
     if actual != sha256 {
         let size = bytes.len();
-        return Err(Error::FileRefused(FileRefusal::of_request(format!(
+        return Err(FileError::Refused(FileRefusal::of_request(format!(
             "the {size} bytes that arrived have the SHA-256 {actual}, not {sha256}: send the whole file again"
-        ))));
+        ))).into());
     }
 
     let media = MediaType::detect(bytes)
@@ -518,7 +526,7 @@ fn validate_uploaded_file(sha256: &str, bytes: &[u8]) -> Result<MediaType, Error
 }
 
 fn file_too_large_error(limit: usize) -> Error {
-    Error::FileRefused(FileFault::TooLarge.because(format!(
+    Error::from(FileError::Refused(FileFault::TooLarge.because(format!(
         "it has more than {limit} bytes: scan it at a lower resolution"
-    )))
+    ))))
 }

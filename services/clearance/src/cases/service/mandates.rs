@@ -13,6 +13,7 @@ use super::rights::{
     Relation, ensure_exporter_of_record, ensure_may_prepare_case, ensure_may_prepare_for,
     ensure_visible, needs_mandate,
 };
+use crate::cases::error::CaseError;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::mandates::UnpublishedMandate;
 use crate::domain::cases::{Case, Document, DocumentKind, Event, state_chart};
@@ -52,7 +53,7 @@ pub(super) fn attach_or_propose(
             .documents
             .iter_mut()
             .find(|earlier| earlier.id == id && earlier.is_current() && may_replace(earlier))
-            .ok_or(Error::DocumentNotFound { id })?;
+            .ok_or(CaseError::DocumentNotFound { id })?;
         replaced.replaced_by = Some(document.id);
     }
 
@@ -76,7 +77,7 @@ fn propose_mandate(
     let terms = document.statements.mandate.as_ref();
     let names_exporter = terms.is_some_and(|terms| terms.exporter == *exporter);
     if !names_exporter && !Relation::to_case(caller, case).may_read() {
-        return Err(Error::CaseNotFound { id: case.id });
+        return Err(CaseError::NotFound { id: case.id }.into());
     }
     ensure_may_prepare_for(caller, exporter, Some(&document), today)?;
 
@@ -109,9 +110,10 @@ impl Cases {
             let problem =
                 "the exporter has revoked your mandate for this car: let it open the case"
                     .to_owned();
-            return Err(Error::MandateMissing {
+            return Err(CaseError::MandateMissing {
                 problems: vec![problem],
-            });
+            }
+            .into());
         }
         Ok(())
     }
@@ -135,7 +137,7 @@ impl Cases {
 
         self.change_mandates(caller, idempotency, case_id, move |case| {
             if !case.confirm_mandate(mandate) {
-                return Err(Error::DocumentNotFound { id: mandate });
+                return Err(CaseError::DocumentNotFound { id: mandate }.into());
             }
             Ok(AuditEvent::with_reason(
                 "MANDATE_CONFIRMED",

@@ -5,6 +5,7 @@ use tongguan_vocabulary::Vin;
 
 use super::Cases;
 use super::rights::ensure_exporter_of_record;
+use crate::cases::error::CaseError;
 use crate::cases::store::AuditEvent;
 use crate::domain::cases::{Case, Event};
 use crate::error::Error;
@@ -40,7 +41,7 @@ impl Cases {
                     .allowed_next_steps()
                     .any(|step| step.event == Event::Withdraw);
                 if !may_withdraw {
-                    return Err(Error::CaseOpen { vin });
+                    return Err(CaseError::AlreadyOpen { vin }.into());
                 }
                 case.apply_event(Event::Withdraw)?;
                 Ok(AuditEvent::with_reason("WITHDRAWN", REASON))
@@ -51,7 +52,8 @@ impl Cases {
                 .change_case_unasked(&context, id, &withdraw)
                 .await
             {
-                Ok(_) | Err(Error::CaseOpen { .. }) => {}
+                Ok(_) => {}
+                Err(error) if let Some(CaseError::AlreadyOpen { .. }) = error.downcast_ref() => {}
                 Err(error) => return Err(error),
             }
         }

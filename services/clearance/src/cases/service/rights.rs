@@ -8,6 +8,7 @@ use tongguan_access::{Caller, Role};
 use uuid::Uuid;
 
 use super::callers::Callers;
+use crate::cases::error::{CaseError, FileError};
 use crate::domain::cases::mandate;
 use crate::domain::cases::reconcile::Reconciliation;
 use crate::domain::cases::{Case, Document};
@@ -58,7 +59,7 @@ pub(crate) fn ensure_visible(caller: &Caller, case: &Case) -> Result<(), Error> 
     if Relation::to_case(caller, case).may_read() {
         return Ok(());
     }
-    Err(Error::CaseNotFound { id: case.id })
+    Err(CaseError::NotFound { id: case.id }.into())
 }
 
 /// True if the caller may see the company of the case's exporter, with its bank account and its standing. Any agent can open a
@@ -75,7 +76,7 @@ pub(crate) fn ensure_may_read_files(caller: &Caller, case: &Case) -> Result<(), 
     if is_exporter || caller.is_officer() || caller.has_role(Role::Operator) {
         Ok(())
     } else {
-        Err(Error::FileClosed)
+        Err(FileError::Closed.into())
     }
 }
 
@@ -144,9 +145,10 @@ fn limit_to_own_company<'a>(caller: &'a Caller, requested: &'a str) -> Result<&'
     match caller.party() {
         None => Ok(requested),
         Some(own) if requested.is_empty() || requested == own => Ok(own),
-        Some(_) => Err(Error::NotExporterOfRecord {
+        Some(_) => Err(CaseError::NotExporterOfRecord {
             exporter: requested.to_owned(),
-        }),
+        }
+        .into()),
     }
 }
 
@@ -222,9 +224,10 @@ pub(crate) fn ensure_exporter_of_record(caller: &Caller, exporter: &str) -> Resu
     if caller.organisation.as_deref() == Some(exporter) && !caller.is_inspection_body() {
         return Ok(());
     }
-    Err(Error::NotExporterOfRecord {
+    Err(CaseError::NotExporterOfRecord {
         exporter: exporter.to_owned(),
-    })
+    }
+    .into())
 }
 
 /// True if the caller prepares cases of this exporter only with a mandate.
@@ -248,7 +251,7 @@ pub(crate) fn ensure_may_prepare_for(
         return if problems.is_empty() {
             Ok(())
         } else {
-            Err(Error::MandateMissing { problems })
+            Err(CaseError::MandateMissing { problems }.into())
         };
     }
 

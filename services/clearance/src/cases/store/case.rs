@@ -13,6 +13,7 @@ use uuid::Uuid;
 use super::case_keys::key_columns;
 use super::decision_body::restore_document_digests;
 use super::{AuditEvent, CaseStore, ChangeContext};
+use crate::cases::error::CaseError;
 use crate::domain::cases::decision::{Decision, DecisionSummary};
 use crate::domain::cases::journal::JournalEntry;
 use crate::domain::cases::zero_km::NearlyNewCar;
@@ -405,7 +406,7 @@ pub(crate) async fn lock_case(
         .fetch_optional(&mut **connection)
         .await)?;
     row.map(CaseRow::into_tracked)
-        .ok_or(Error::CaseNotFound { id })
+        .ok_or_else(|| CaseError::NotFound { id }.into())
 }
 
 /// Locks the rows of cases in id order, and returns the cases in that order. Missing cases are left out. Decisions are neither

@@ -12,6 +12,7 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use super::case::read_case;
+use crate::cases::error::CaseError;
 use crate::domain::cases::{Case, State, sandbox};
 use crate::error::Error;
 
@@ -211,7 +212,7 @@ impl CaseStore {
             .await?
             .contains(&true)
         {
-            return Err(Error::VehicleExported { vin });
+            return Err(CaseError::VehicleExported { vin }.into());
         }
         Ok(())
     }

@@ -6,6 +6,7 @@ use tongguan_storage::{self as storage, Database, Result, Tx, execute, on};
 
 use super::follow::mark_for_reevaluation;
 use super::{CaseStore, ISSUER};
+use crate::cases::error::CaseError;
 use crate::domain::cases::peer_events::AffectedCases;
 use crate::error::Error;
 
@@ -71,22 +72,22 @@ pub(crate) async fn ensure_released(tx: &mut Tx) -> Result<(), Error> {
         .await)?;
 
     if holds.iter().any(|hold| hold == LOSS_HOLD) {
-        Err(Error::HeldAfterLoss)
+        Err(CaseError::HeldAfterLoss.into())
     } else if holds.is_empty() {
         Ok(())
     } else {
-        Err(Error::RestoredCopy)
+        Err(CaseError::RestoredCopy.into())
     }
 }
 
 /// The error of the hold that keeps certificates from being issued, if there is one.
 pub(crate) async fn find_hold(database: &Database) -> Result<Option<Error>> {
     if is_held_after_loss(database).await? {
-        return Ok(Some(Error::HeldAfterLoss));
+        return Ok(Some(Error::from(CaseError::HeldAfterLoss)));
     }
     Ok(is_issuing_suspended(database)
         .await?
-        .then_some(Error::RestoredCopy))
+        .then_some(Error::from(CaseError::RestoredCopy)))
 }
 
 /// Stores whether the log's key may have signed entries that this database lacks.

@@ -16,6 +16,7 @@ use super::case::AuditEntry;
 use super::claim::CaseClaim;
 use super::work::{CaseUpdate, ClaimAction, WorkQueue};
 use super::{AuditEvent, CaseChange, CaseStore, ChangeContext, STREAM};
+use crate::cases::error::CaseError;
 use crate::domain::cases::document::{DocumentContent, DocumentKind};
 use crate::domain::cases::journal::{JournalEntry, StepKind, StepOutcome};
 use crate::domain::cases::{Case, Document, Event, State};
@@ -132,7 +133,10 @@ async fn one_open_case_per_vin_and_tenant(db: Database) {
             &sample_case(2, VIN),
         )
         .await;
-    assert!(matches!(second, Err(Error::CaseOpen { .. })));
+    assert!(matches!(
+        second.as_ref().err().and_then(Error::downcast_ref),
+        Some(CaseError::AlreadyOpen { .. })
+    ));
     let other = ChangeContext {
         tenant: "other".parse().unwrap(),
         ..change_context()
@@ -174,7 +178,10 @@ async fn worker_with_stale_epoch_cannot_change_the_case(db: Database) {
         .change_claimed_case(&paused, &case, &change_context(), &start_gathering_change)
         .await;
     assert!(
-        matches!(refused, Err(Error::WriteConflict { .. })),
+        matches!(
+            refused.as_ref().err().and_then(Error::downcast_ref),
+            Some(CaseError::WriteConflict { .. })
+        ),
         "{refused:?}"
     );
 
@@ -328,7 +335,10 @@ async fn failed_change_is_rolled_back(db: Database) {
     let case = open_case(&store).await;
 
     let refused = change_case(&store, case.id, &start_gathering_change).await;
-    assert!(matches!(refused, Err(Error::Illegal(_))));
+    assert!(matches!(
+        refused.as_ref().err().and_then(Error::downcast_ref),
+        Some(CaseError::Illegal(_))
+    ));
     assert_eq!(read_case(&store, case.id).await, case);
     let events = outbox::read_after(&db, &tenant(), STREAM, 0, 10).await;
     assert_eq!(events.unwrap().len(), 1);

@@ -11,6 +11,7 @@ use super::case_write::CaseWrite;
 use super::claim::CaseClaim;
 use super::write::{lock_cases_if_unchanged, write_case, write_cases};
 use super::{CaseChange, CaseStore, ChangeContext};
+use crate::cases::error::CaseError;
 use crate::domain::cases::Case;
 use crate::error::Error;
 use crate::failpoints::transaction;
@@ -100,7 +101,7 @@ impl WorkQueue {
         transaction!("advance", self.db, Error, |tx| {
             let mut tracked = lock_case(tx, &claim.tenant, claim.id).await?;
             if tracked.case.version != as_read.version {
-                return Err(Error::WriteConflict { id: claim.id });
+                return Err(CaseError::WriteConflict { id: claim.id }.into());
             }
 
             let event = change(&mut tracked.case)?;

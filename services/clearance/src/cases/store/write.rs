@@ -25,6 +25,7 @@ use super::trace::trace_changes;
 use super::watched_cars::sync_nearly_new_cars;
 use super::work::ClaimAction;
 use super::{AuditEvent, ChangeContext, month_in_china};
+use crate::cases::error::CaseError;
 use crate::domain::cases::Event;
 use crate::domain::cases::{Case, State};
 use crate::error::Error;
@@ -60,7 +61,7 @@ pub(crate) async fn write_cases(
     if update_case_rows(tx, writes).await? != writes.len() as u64
         || !update_work_queue(tx, writes).await?
     {
-        return Err(Error::WriteConflict { id });
+        return Err(CaseError::WriteConflict { id }.into());
     }
 
     write_documents_steps_and_decisions(tx, writes).await?;
@@ -138,9 +139,7 @@ pub(crate) fn withdraw_unless_in_batch(case: &mut Case) -> Result<(), Error> {
             case.id
         ),
     );
-    Err(Error::BatchRule {
-        problems: vec![problem],
-    })
+    Err(CaseError::InBatch(problem).into())
 }
 
 /// Locks the rows of claimed cases. Returns those that did not change since they were read and whose claim is still the latest.

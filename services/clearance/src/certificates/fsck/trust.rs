@@ -3,6 +3,7 @@
 use tongguan_certificate::{Checkpoint, Signer as _, Tree, TrustBundle};
 
 use super::{IntegrityReport, RecordKind};
+use crate::certificates::error::IssuerError;
 use crate::certificates::issuer::{open_checkpoint, trusted_roots};
 use crate::certificates::keys::IssuerKeys;
 use crate::certificates::store::log::LogStore;
@@ -25,14 +26,14 @@ pub(super) async fn check_keys_and_bundles(
 
     let keys = match IssuerKeys::open_existing(config) {
         Ok(keys) => keys,
-        Err(Error::KeysMissing { files }) => {
+        Err(ref error) if let Some(IssuerError::KeysMissing { files }) = error.downcast_ref() => {
             for file in files {
                 let problem = "is missing, although the trust bundle lists it";
                 findings.add_fault(RecordKind::Key, file, problem);
             }
             return Ok(None);
         }
-        Err(Error::Key { file, source }) => {
+        Err(ref error) if let Some(IssuerError::Key { file, source }) = error.downcast_ref() => {
             findings.add_fault(RecordKind::Key, file, format!("cannot be used: {source}"));
             return Ok(None);
         }

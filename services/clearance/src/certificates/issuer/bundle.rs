@@ -7,6 +7,7 @@ use tongguan_certificate::{
 };
 use tongguan_storage::clock_guard::EARLIEST_TIME;
 
+use crate::certificates::error::IssuerError;
 use crate::certificates::keys::{IssuerKey, IssuerKeys};
 use crate::certificates::store::log::LogStore;
 use crate::certificates::witnesses::Witnesses;
@@ -51,7 +52,7 @@ pub(super) async fn load_trust_bundle(
         // Only stored keys must match the bundle. Keys in memory end with their process, and so do their signatures.
         Some(bytes) if config.has_persistent_keys() => {
             let opened = TrustBundle::open(&bytes, &roots);
-            Some(opened.map_err(|_| Error::RootChanged)?)
+            Some(opened.map_err(|_| IssuerError::RootChanged)?)
         }
         Some(bytes) => TrustBundle::open(&bytes, &roots).ok(),
         None => None,

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use tongguan_certificate::Digest;
 
+use crate::certificates::error::IssuerError;
 use crate::certificates::store::log::LogStore;
 use crate::config::Config;
 use crate::error::Error;
@@ -85,10 +86,11 @@ fn configured_prefix(config: &Config) -> Result<String, Error> {
     let is_web_address = address.starts_with("https://") || address.starts_with("http://");
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~:/[]".contains(&byte);
     if !is_web_address || !address.bytes().all(is_plain) || prefix.len() > MAX_PREFIX_BYTES {
-        return Err(Error::StatusListAddress {
+        return Err(IssuerError::StatusListAddress {
             address: address.to_owned(),
             max_bytes: MAX_PREFIX_BYTES - PUBLISHED_PATH.len(),
-        });
+        }
+        .into());
     }
     Ok(prefix)
 }

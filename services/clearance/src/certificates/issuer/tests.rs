@@ -16,6 +16,7 @@ use tongguan_vocabulary::Ids;
 use uuid::Uuid;
 
 use super::{Issuer, write_locked};
+use crate::certificates::error::IssuerError;
 use crate::certificates::fsck::fsck;
 use crate::certificates::keys::{IssuerKey, IssuerKeys, retire_log_key};
 use crate::certificates::store::log::LogStore;
@@ -312,7 +313,13 @@ async fn tampered_log_is_refused_even_after_log_key_rotation() {
     retire_log_key(&config).unwrap();
 
     let refused = open_issuer(&db, &config).await.err();
-    assert!(matches!(refused, Some(Error::LogDamaged)), "{refused:?}");
+    assert!(
+        matches!(
+            refused.as_ref().and_then(Error::downcast_ref),
+            Some(IssuerError::LogDamaged)
+        ),
+        "{refused:?}"
+    );
     let editions = LogStore::new(db.clone())
         .list_trust_bundles()
         .await

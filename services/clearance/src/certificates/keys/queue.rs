@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use tokio::sync::oneshot;
 
+use crate::certificates::error::IssuerError;
 use crate::error::Error;
 
 /// Maximum number of waiting signatures per key. Further signatures would come too late for their callers.
@@ -64,7 +65,7 @@ impl SigningQueue {
 
         if self.jobs.try_send(Box::new(job)).is_err() {
             let waiting = self.waiting.load(Ordering::Relaxed);
-            return Err(Error::SignerBusy { waiting });
+            return Err(IssuerError::SignerBusy { waiting }.into());
         }
 
         if let Ok(Ok(result)) = tokio::time::timeout(self.timeout, receiver).await {

@@ -10,6 +10,7 @@ use uuid::Uuid;
 
 use super::verified::{Verification, Verifications};
 use crate::cases::store::AuditEvent;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::error::Error;
@@ -85,8 +86,9 @@ impl Verifications {
         };
 
         match self.record_wrong_country(caller, id, country).await {
+            Ok(()) => {}
             // "Not found" means that the caller's office may not record anything about this certificate, which is no fault.
-            Ok(()) | Err(Error::CertificateNotFound { .. }) => {}
+            Err(error) if let Some(CertificateError::NotFound { .. }) = error.downcast_ref() => {}
             Err(error) => {
                 tracing::warn!(%error, "a presentation in another country was not recorded");
             }
@@ -153,16 +155,17 @@ impl Verifications {
         };
 
         self.alert_on_wrong_country(caller, verified).await;
-        Err(Error::OtherDestination {
+        Err(CertificateError::OtherDestination {
             destination: record.destination.to_string(),
-        })
+        }
+        .into())
     }
 }
 
 /// Refuses the arrival of a car that is reported stolen, or for which that is not ruled out.
 pub(super) fn ensure_not_stolen(verified: &Verification) -> Result<(), Error> {
     if verified.alerts.contains(&CertificateAlert::ReportedStolen) {
-        return Err(Error::ReportedStolen);
+        return Err(CertificateError::ReportedStolen.into());
     }
     if verified.alerts.contains(&CertificateAlert::TheftNotChecked) {
         return Err(PeerError::Unavailable { peer: "registry" }.into());

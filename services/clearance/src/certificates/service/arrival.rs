@@ -14,6 +14,7 @@ use super::reservations::office_name;
 use super::stops::refuse_move;
 use super::verified::{ExportRecord, PresentedCertificate, Verification, Verifications, Viewer};
 use crate::cases::store::AuditEvent;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::domain::cases::RecordId;
@@ -88,7 +89,7 @@ impl Verifications {
             .store
             .change_certificate_notes(&idempotency, &context, id, &change)
             .await?;
-        ExportRecord::from_certificate(&issued).ok_or(Error::CertificateNotUsed)
+        ExportRecord::from_certificate(&issued).ok_or_else(|| CertificateError::NotUsed.into())
     }
 
     /// Takes back the arrival of a car that did not arrive, and the result of its import. Returns
@@ -115,7 +116,7 @@ impl Verifications {
                 .arrival
                 .as_mut()
                 .filter(|arrival| arrival.is_on_record());
-            let arrival = arrival.ok_or(Error::NoRecordedArrival)?;
+            let arrival = arrival.ok_or(CertificateError::NoRecordedArrival)?;
             if !is_recording_office(caller, arrival, case) {
                 return Err(CertificateRefusal::ArrivedAtOtherOffice.into());
             }
@@ -156,7 +157,7 @@ impl Verifications {
         caller: &Caller,
         id: Uuid,
     ) -> Result<Caller, Error> {
-        let not_found = || Error::CertificateNotFound { id };
+        let not_found = || Error::from(CertificateError::NotFound { id });
         let owner = self
             .case_store
             .find_owning_tenant(RecordId::Certificate(id))
@@ -220,10 +221,10 @@ pub(super) fn verification_to_error(verified: Verification) -> Error {
             let fields = car.differing_fields();
             return CertificateRefusal::OtherCar { fields }.into();
         }
-        Reason::NotExported => return Error::CertificateNotUsed,
+        Reason::NotExported => return CertificateError::NotUsed.into(),
         Reason::StatusUnavailable => {
             let id = verified.id.unwrap_or_default();
-            let unknown = Error::CertificateNotFound { id };
+            let unknown = Error::from(CertificateError::NotFound { id });
             return verified.failure.unwrap_or(unknown);
         }
         Reason::Revoked => "REVOKED",

@@ -16,6 +16,7 @@ use super::conditions::has_conditions;
 use super::reservations::find_own_reservation;
 use super::sources::accepts_test;
 use super::standing::CertifiedCar;
+use crate::cases::error::CaseError;
 use crate::cases::service::judge::car_history::HistoryUse;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
@@ -103,7 +104,7 @@ impl Certificates {
                         .find(|car| car.case.id == id)
                         .map(|car| car.case.clone())
                 })
-                .ok_or(Error::CaseNotFound { id })?;
+                .ok_or(CaseError::NotFound { id })?;
             cars.push(CertifiedCar::new(case, issued.clone(), None));
         }
 

@@ -11,6 +11,7 @@ use super::requests::CheckRequest;
 use super::sources::Background;
 use super::{Certificates, compare_with_car};
 use crate::cases::store::AuditEvent;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::domain::cases::car_history::timeline::COMPARED;
@@ -168,8 +169,10 @@ impl Certificates {
         result: Result<IssuedCertificate, Error>,
     ) -> Result<IssuedCertificate, Error> {
         let is_other_car = matches!(
-            result,
-            Err(Error::Certificate(CertificateRefusal::OtherCar { .. }))
+            result.as_ref().err().and_then(Error::downcast_ref),
+            Some(CertificateError::Refused(
+                CertificateRefusal::OtherCar { .. }
+            ))
         );
         if is_other_car && self.witness_of(caller) == Witness::Authority {
             self.note_seen_car(caller, id, seen, Witness::Authority)

@@ -7,7 +7,9 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use super::Certificates;
 use super::exits::check_event_date;
 use super::requests::{ExitCorrection, TakeBackExitRequest};
+use crate::cases::error::CaseError;
 use crate::cases::store::AuditEvent;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::domain::cases::exit::VehicleExit;
@@ -35,7 +37,11 @@ impl Certificates {
         );
 
         let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-            let recorded = case.way_out.exit().cloned().ok_or(Error::NoRecordedExit)?;
+            let recorded = case
+                .way_out
+                .exit()
+                .cloned()
+                .ok_or(CertificateError::NoRecordedExit)?;
             if case.may_have_left_by_authority() {
                 self.ensure_recording_authority(caller, case)?;
             }
@@ -129,15 +135,17 @@ impl Certificates {
                 .idempotent_request(caller, "TakeBackExit", &request_id, &(id, &reason));
         let read_case = async || {
             let case = self.case_store.find_case(&caller.tenant, id).await?;
-            case.ok_or(Error::CaseNotFound { id })
+            case.ok_or_else(|| CaseError::NotFound { id }.into())
         };
 
         let certificate = read_case()
             .await?
             .certificate()
-            .ok_or(Error::NoRecordedExit)?;
+            .ok_or(CertificateError::NoRecordedExit)?;
         let check = |case: &Case| {
-            case.way_out.exit().ok_or(Error::NoRecordedExit)?;
+            case.way_out
+                .exit()
+                .ok_or(CertificateError::NoRecordedExit)?;
             if case.may_have_left_by_authority() {
                 self.ensure_recording_authority(caller, case)?;
             }

@@ -11,6 +11,7 @@ use super::Certificates;
 use super::requests::{CorrectDeclarationRequest, ExitRequest};
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::AuditEvent;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::domain::cases::exit::VehicleExit;
@@ -18,6 +19,7 @@ use crate::domain::cases::ground::Ground;
 use crate::domain::certificates::certificate::CertificateState;
 use crate::domain::certificates::declaration;
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 impl Certificates {
     /// Records that a car left China under its used or expired certificate, and restarts the deregistration deadline from that day. A
@@ -62,7 +64,9 @@ impl Certificates {
             )
         };
         let result = store_exit().await;
-        let is_other_number = matches!(result, Err(Error::LicenceRule { .. }));
+        let is_other_number = result.as_ref().is_err_and(|error| {
+            matches!(error.downcast_ref(), Some(LicenceError::LicenceRule { .. }))
+        });
         if is_other_number
             && self
                 .correct_mistyped_number(caller, case_id, &exit.declaration)
@@ -114,7 +118,7 @@ impl Certificates {
         let mover = self.mover(caller, context.at);
         let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
             if is_return {
-                return Err(Error::ReturnRefused);
+                return Err(CertificateError::ReturnRefused.into());
             }
             mover.record_exit(issued.as_deref(), case, &exit)
         };
@@ -149,9 +153,10 @@ impl Certificates {
             if let Some(problem) =
                 certificate_state.and_then(|state| find_doubt_about_exit(case, state))
             {
-                return Err(Error::LicenceRule {
+                return Err(LicenceError::LicenceRule {
                     problems: vec![FieldFault::exit_not_recorded(problem.to_string())],
-                });
+                }
+                .into());
             }
 
             let exit_day = case.way_out.exit().map(|exit| (exit.date, "the car left"));

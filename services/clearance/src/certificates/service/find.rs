@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::Certificates;
 use crate::cases::service::Page;
 use crate::cases::store::list::CaseFilter;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::error::Error;
@@ -108,7 +109,7 @@ impl Certificates {
             .case_store
             .find_case(&caller.tenant, issued.case)
             .await?
-            .ok_or(Error::CertificateNotFound { id })?;
+            .ok_or(CertificateError::NotFound { id })?;
         let vehicle = self.peers.get_vehicle(&caller.tenant, case.vin).await?;
 
         Ok(DeclarationData {

@@ -11,6 +11,7 @@ use super::exits::check_event_date;
 use super::reservations::holder_name;
 use super::{Certificates, CustomsInput, compare_with_car};
 use crate::cases::store::AuditEvent;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::exit::VehicleExit;
 use crate::domain::cases::judgement::Approval;
@@ -19,6 +20,7 @@ use crate::domain::certificates::approved;
 use crate::domain::certificates::car::Witness;
 use crate::domain::certificates::certificate::Reservation;
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 /// The officer who takes a step, and its time.
 pub(super) struct Mover<'a> {
@@ -132,7 +134,7 @@ impl Mover<'_> {
     ) -> Result<AuditEvent, Error> {
         if !case.way_out.is_certificate_used() && case.state == State::Reserved {
             // A reservation is not enough: the certificate must have been used.
-            return Err(Error::CertificateNotUsed);
+            return Err(CertificateError::NotUsed.into());
         }
         case.ensure_allows(Event::Exit)?;
 
@@ -150,9 +152,10 @@ impl Mover<'_> {
                 "declaration {recorded} cleared the car, not {}. If {recorded} was mistyped, correct it with CorrectDeclaration",
                 exit.declaration
             ));
-            return Err(Error::LicenceRule {
+            return Err(LicenceError::LicenceRule {
                 problems: vec![problem],
-            });
+            }
+            .into());
         }
 
         case.record_exit(exit.clone(), self.reminder_days, self.at)?;

@@ -12,6 +12,7 @@ use uuid::Uuid;
 use super::Certificates;
 use super::conditions::to_condition;
 use super::sources::Background;
+use crate::cases::error::CaseError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::domain::cases::case::ExpiryLimit;
@@ -42,7 +43,7 @@ impl Certificates {
         let case = match self.cases.get_case(caller, issued.case).await {
             Ok(case) => Some(self.cases.present_case(caller, case).await),
             // A caller may see a certificate without its case.
-            Err(Error::CaseNotFound { .. }) => None,
+            Err(error) if let Some(CaseError::NotFound { .. }) = error.downcast_ref() => None,
             Err(error) => return Err(error),
         };
         let mut details = self
@@ -66,7 +67,7 @@ impl Certificates {
     pub(super) async fn read_findings(&self, tenant: &Tenant, case_id: Uuid) -> Vec<CarFinding> {
         let reading = async {
             let case = self.case_store.find_case(tenant, case_id).await?;
-            let mut case = case.ok_or(Error::CaseNotFound { id: case_id })?;
+            let mut case = case.ok_or(CaseError::NotFound { id: case_id })?;
             self.cases.read_disclosure(tenant, &mut case).await
         };
         Box::pin(reading).await.map_or_else(
@@ -101,7 +102,7 @@ impl Certificates {
         background: Option<&Background>,
     ) -> Result<PrintDetails<'static>, Error> {
         let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
-        let limit = case.and_then(|case| case.certificate_limit());
+        let limit = case.and_then(Case::certificate_limit);
         let odometer =
             case.and_then(|case| case.decision.as_ref()?.facts.get(Fact::OdometerKm.name()));
 

@@ -11,9 +11,11 @@ use tongguan_vocabulary::{Tenant, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
+use crate::cases::error::CaseError;
 use crate::cases::service::judge::current_evidence::{AvailableEvidence, CurrentEvidence};
 use crate::cases::service::judge::judging::JudgedCase;
 use crate::cases::store::AuditEvent;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
 use crate::domain::cases::calendar::GuardedTime;
@@ -325,7 +327,7 @@ impl Certificates {
         let idempotency = self.callers.idempotent_request(caller, "Suspend", "", &id);
         let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
             if case.has_recorded(change) && !issued.state.is_usable() {
-                return Err(Error::WriteConflict { id: case.id });
+                return Err(CaseError::WriteConflict { id: case.id }.into());
             }
             suspend_certificate(issued, case, change, context.at)
         };
@@ -335,11 +337,10 @@ impl Certificates {
             .change_certificate_notes(&idempotency, &context, id, &suspend)
             .await
         {
+            Ok(_) => Ok(()),
             // The worker or another call has changed the certificate meanwhile. The next step of the caller checks its new state.
-            Ok(_)
-            | Err(Error::Certificate(_) | Error::Illegal(_) | Error::WriteConflict { .. }) => {
-                Ok(())
-            }
+            Err(error) if let Some(CertificateError::Refused(_)) = error.downcast_ref() => Ok(()),
+            Err(error) if error.downcast_ref().is_some_and(CaseError::is_overtaken) => Ok(()),
             Err(error) => Err(error),
         }
     }

@@ -10,6 +10,8 @@ use uuid::Uuid;
 
 use super::Certificates;
 use super::sources::accepts_test;
+use crate::cases::error::CaseError;
+use crate::certificates::error::CertificateError;
 use crate::domain::cases::Case;
 use crate::error::Error;
 
@@ -29,7 +31,7 @@ impl Certificates {
             return Ok(Vec::new());
         };
         let case = self.case_store.find_case(tenant, issued.case).await?;
-        let case = case.ok_or(Error::CaseNotFound { id: issued.case })?;
+        let case = case.ok_or(CaseError::NotFound { id: issued.case })?;
 
         let mut stops = Vec::new();
         if !accepts_test(is_test_requested, Some(caller), tenant) {
@@ -81,7 +83,8 @@ fn refuse_move_at(number_field: &str, stops: &[Reason]) -> Result<(), Error> {
             ..Violation::default()
         }
     };
-    Err(Error::DeclarationRefused {
+    Err(CertificateError::DeclarationRefused {
         faults: stops.iter().map(describe).collect(),
-    })
+    }
+    .into())
 }

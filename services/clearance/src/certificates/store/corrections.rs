@@ -10,12 +10,14 @@ use super::{CaseAndCertificateChange, CertificateChange, CertificateStore, Issue
 use crate::cases::store::case::{lock_case, lock_cases};
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once, follow};
+use crate::certificates::error::CertificateError;
 use crate::certificates::store as certificates;
 use crate::domain::cases::Case;
 use crate::domain::cases::peer_events::AffectedCases;
 use crate::domain::certificates::certificate::CertificateRefusal;
 use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 use crate::licences::store as batches;
 
 impl CertificateStore {
@@ -30,7 +32,7 @@ impl CertificateStore {
         is_authority: bool,
     ) -> Result<IssuedCertificate, Error> {
         answer_once!("certificate", self.db, idempotency, |tx| {
-            let not_found = || Error::CertificateNotFound { id };
+            let not_found = || Error::from(CertificateError::NotFound { id });
             let tenant = &context.tenant;
 
             let requested = certificates::read_certificate(tx, tenant, id)
@@ -118,7 +120,7 @@ impl CertificateStore {
         transaction!(self.db, Error, |tx| {
             let mut batch = batches::read_batch(tx, tenant, id, true)
                 .await?
-                .ok_or(Error::BatchNotFound { id })?;
+                .ok_or(LicenceError::BatchNotFound { id })?;
             if batch.state != BatchState::Licensed {
                 return Ok(batch);
             }
@@ -180,7 +182,7 @@ impl CertificateStore {
     ) -> Result<IssuedCertificate, Error> {
         let tenant = &context.tenant;
         let copy = self.find_certificate(tenant, id).await?;
-        let copy = copy.ok_or(Error::CertificateNotFound { id })?;
+        let copy = copy.ok_or(CertificateError::NotFound { id })?;
 
         answer_once!("certificate", self.db, idempotency, |tx| {
             let (mut tracked, mut issued) =

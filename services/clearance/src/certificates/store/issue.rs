@@ -28,6 +28,7 @@ use crate::cases::store::stop_orders::read_stop_orders;
 use crate::cases::store::work::ClaimAction;
 use crate::cases::store::write::{lock_cases_if_unchanged, write_case, write_cases};
 use crate::cases::store::{CaseChange, ChangeContext, answer_once};
+use crate::certificates::error::{CertificateError, IssuerError};
 use crate::domain::cases::case::PermissionObstacle;
 use crate::domain::cases::{blocker, stop_order};
 use crate::error::Error;
@@ -161,7 +162,7 @@ impl CertificateStore {
             let event = change(&mut tracked.case)?;
             let mut superseded = read_certificate(tx, &context.tenant, replaced)
                 .await?
-                .ok_or(Error::CertificateNotFound { id: replaced })?;
+                .ok_or(CertificateError::NotFound { id: replaced })?;
             let amended_record = context
                 .office
                 .is_some()
@@ -209,7 +210,7 @@ pub(super) async fn log_and_store_certificates(
         tree.append(leaf);
     }
     if tree.size() != first_index {
-        return Err(Error::LogDamaged);
+        return Err(IssuerError::LogDamaged.into());
     }
 
     ensure_released(tx).await?;

@@ -4,6 +4,7 @@ use tongguan_storage::{IdempotentRequest, Result};
 use uuid::Uuid;
 
 use super::{CertificateStore, IssuedCertificate, lock_case_and_certificate, save_certificate};
+use crate::cases::error::CaseError;
 use crate::cases::store::case::AuditEntry;
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::exports::PendingExport;
@@ -52,7 +53,7 @@ impl CertificateStore {
                     .await?
                     .is_empty()
             {
-                return Err(Error::VehicleExported { vin });
+                return Err(CaseError::VehicleExported { vin }.into());
             }
 
             let declaration = issued.state.declaration_number().unwrap_or_default();
@@ -70,7 +71,7 @@ impl CertificateStore {
             match write_cases(tx, context, &mut writes).await {
                 // The case is open again, and a VIN has one open case.
                 Err(Error::Storage(error)) if error.is_unique_violation() => {
-                    return Err(Error::CaseOpen { vin });
+                    return Err(CaseError::AlreadyOpen { vin }.into());
                 }
                 written => written?,
             }

@@ -17,6 +17,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use crate::cases::store::ISSUER;
+use crate::certificates::error::IssuerError;
 use crate::error::Error;
 use crate::failpoints::with_fail_points;
 
@@ -295,7 +296,7 @@ pub(super) async fn read_leaf_hashes(
 }
 
 pub(crate) fn parse_leaf_hash(bytes: Vec<u8>) -> Result<Digest, Error> {
-    let hash = bytes.try_into().map_err(|_| Error::LogDamaged)?;
+    let hash = bytes.try_into().map_err(|_| IssuerError::LogDamaged)?;
     Ok(Digest::from(HexBytes(hash)))
 }
 

@@ -4,10 +4,12 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::{Licences, ensure_state};
+use crate::cases::error::CaseError;
 use crate::domain::cases::Case;
 use crate::domain::cases::case::PermissionObstacle;
 use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 /// Who else has a licence number.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -79,7 +81,7 @@ impl Licences {
                     // The request is repeated.
                     return Ok(None);
                 }
-                return Err(Error::licence_number_taken());
+                return Err(LicenceError::number_taken().into());
             }
         }
         Ok(Some(holder))
@@ -92,7 +94,7 @@ impl Licences {
         number: &str,
     ) -> Result<Batch, Error> {
         if !caller.person {
-            return Err(Error::PersonRequired);
+            return Err(CaseError::PersonRequired.into());
         }
 
         let note_officer = |batch: &mut Batch, _: &mut [Case]| {

@@ -14,6 +14,7 @@ use crate::domain::cases::{Case, DecisionOutcome, State};
 use crate::domain::licences::amendment::check_licence_covers_trip;
 use crate::domain::licences::{Batch, BatchState, RecordedLicence};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 use crate::licences::store::BatchChange;
 
 impl Licences {
@@ -114,7 +115,7 @@ impl Licences {
             problems.extend(date_problems.iter().cloned());
             problems.extend(new_problems.iter().cloned());
             if !problems.is_empty() {
-                return Err(Error::LicenceRule { problems });
+                return Err(LicenceError::LicenceRule { problems }.into());
             }
 
             let history = describe_recording(&record.number, &lapsed_papers, &override_reason)?;

@@ -6,6 +6,7 @@ use uuid::Uuid;
 use super::{Licences, ensure_own_batch};
 use crate::domain::licences::Batch;
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 impl Licences {
     /// Takes cases out of a batch. Only its exporter may do so.
@@ -17,7 +18,7 @@ impl Licences {
         case_ids: Vec<Uuid>,
     ) -> Result<Batch, Error> {
         let batch = self.store.find_batch(&caller.tenant, id).await?;
-        ensure_own_batch(caller, &batch.ok_or(Error::BatchNotFound { id })?)?;
+        ensure_own_batch(caller, &batch.ok_or(LicenceError::BatchNotFound { id })?)?;
         self.store
             .remove_cases(&self.callers.change_context(caller), id, &case_ids)
             .await

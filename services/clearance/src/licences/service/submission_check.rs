@@ -6,12 +6,14 @@ use tongguan_vocabulary::{FieldFault, Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Licences, ensure_own_batch, ensure_state, find_unready_cases};
+use crate::cases::error::CaseError;
 use crate::cases::service::judge::application::Application;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::exports::ExportGate;
 use crate::domain::cases::Case;
 use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 /// The submission of a batch whose cases were judged for its day.
 pub(super) struct CheckedSubmission {
@@ -35,7 +37,7 @@ impl CheckedSubmission {
         problems.extend(find_unready_cases(batch, cases));
         problems.extend(self.problems.iter().cloned());
         if !problems.is_empty() {
-            return Err(Error::BatchRule { problems });
+            return Err(LicenceError::BatchRule { problems }.into());
         }
 
         for case in cases.iter_mut() {
@@ -123,7 +125,7 @@ impl Licences {
         {
             problems.push(not_ready(
                 case,
-                Error::VehicleExported { vin: case.vin }.to_string(),
+                CaseError::VehicleExported { vin: case.vin }.to_string(),
             ));
         }
 

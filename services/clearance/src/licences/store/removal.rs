@@ -9,6 +9,7 @@ use crate::cases::store::{AuditEvent, ChangeContext};
 use crate::domain::cases::Case;
 use crate::domain::licences::{Batch, BatchState};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 impl LicenceStore {
     pub(crate) async fn remove_cases(
@@ -54,7 +55,7 @@ pub(crate) async fn remove_cases_from_batch(
 
     let mut batch = read_batch(tx, &context.tenant, id, true)
         .await?
-        .ok_or(Error::BatchNotFound { id })?;
+        .ok_or(LicenceError::BatchNotFound { id })?;
     apply_batch_changes(tx, context, &mut batch, &[], &[&reopen, &remove]).await?;
     save_batch(tx, context, &mut batch).await?;
     Ok(batch)

@@ -6,6 +6,7 @@ use tongguan_vocabulary::Tenant;
 
 use super::Papers;
 use super::print::PaperFile;
+use crate::cases::error::FileError;
 use crate::domain::cases::Case;
 use crate::domain::cases::evidence::GatheredEvidence;
 use crate::domain::papers::history::IssuedPaper;
@@ -60,7 +61,7 @@ impl Papers {
                 .open_scan_for_buyer(tenant, case, sha256, reader, &name)
                 .await
             {
-                Err(Error::FileNotFound { .. }) => {}
+                Err(error) if let Some(FileError::NotFound { .. }) = error.downcast_ref() => {}
                 opened => {
                     return Ok(PaperFile {
                         print_number: scanned.print.number.clone(),

@@ -7,6 +7,7 @@ use tracing::instrument;
 
 use super::print::{PaperFile, language_of_destination, refuse_paper};
 use super::{PaperSelection, Papers, SelectedCases};
+use crate::cases::error::CaseError;
 use crate::cases::service::Page;
 use crate::cases::service::callers::RecordId;
 use crate::domain::cases::Case;
@@ -14,10 +15,12 @@ use crate::domain::papers::PrintedPaper;
 use crate::domain::papers::history::{IssueHistory, IssuedPaper, StoredPrint};
 use crate::domain::papers::issue::IssueIntent;
 use crate::error::Error;
+use crate::papers::error::PaperError;
 use crate::papers::store::register::RegisterQuery;
+use crate::trade::error::TradeError;
 use crate::trade::service::PageRequest;
 
-const NO_PAPER: Error = Error::TradeRecordNotFound {
+const NO_PAPER: TradeError = TradeError::RecordNotFound {
     kind: "issued paper",
 };
 
@@ -51,7 +54,7 @@ impl OpenedPrint {
     fn paper(&self) -> Result<&IssuedPaper, Error> {
         self.history
             .find_paper(self.stored.print.paper_id())
-            .ok_or(NO_PAPER)
+            .ok_or_else(|| NO_PAPER.into())
     }
 }
 
@@ -160,7 +163,7 @@ impl Papers {
         let opened = self.open_print(caller, &request.print_number).await?;
         let (chosen, print, paper) = (&opened.chosen, &opened.stored.print, opened.paper()?);
         if print.is_erased || !self.may_read_copy(chosen, paper).await? {
-            return Err(Error::TradeRecordNotFound { kind: "copy" });
+            return Err(TradeError::RecordNotFound { kind: "copy" }.into());
         }
         let reader = self
             .callers
@@ -185,8 +188,10 @@ impl Papers {
         caller: &Caller,
         number: &str,
     ) -> Result<OpenedPrint, Error> {
-        let not_found = || Error::PrintNotFound {
-            number: number.to_owned(),
+        let not_found = || {
+            Error::from(PaperError::PrintNotFound {
+                number: number.to_owned(),
+            })
         };
         let stored = self
             .store
@@ -215,7 +220,9 @@ impl Papers {
 
         let selection = PaperSelection::Cases(history.cases_of(print));
         match self.load_selected_cases(caller, &selection).await {
-            Err(Error::CaseNotFound { .. }) => Err(not_found()),
+            Err(error) if let Some(CaseError::NotFound { .. }) = error.downcast_ref() => {
+                Err(not_found())
+            }
             chosen => Ok(OpenedPrint {
                 chosen: chosen?,
                 stored,

@@ -9,6 +9,7 @@ use tongguan_vocabulary::{FieldFault, Vin};
 use super::drafts::DraftCache;
 use super::print::ensure_ready;
 use super::{PaperSelection, Papers, SelectedCases};
+use crate::cases::error::CaseError;
 use crate::cases::store::restored_copy::is_issuing_suspended;
 use crate::domain::papers::PrintedPaper;
 use crate::domain::papers::history::{IssueHistory, IssuedPaper};
@@ -196,7 +197,12 @@ impl Papers {
         issue.new.print.buyer_ids = paper.latest.buyers();
 
         let outcome = match self.store.issue_print(&issue).await {
-            Err(Error::RestoredCopy | Error::HeldAfterLoss) => return Ok(true),
+            Err(error)
+                if let Some(CaseError::RestoredCopy | CaseError::HeldAfterLoss) =
+                    error.downcast_ref() =>
+            {
+                return Ok(true);
+            }
             outcome => outcome?,
         };
         self.judge_signed_cars_again(caller, history).await;

@@ -15,6 +15,7 @@ use super::{PaperSelection, Papers, SelectedCases};
 use crate::domain::papers::history::IssueHistory;
 use crate::domain::papers::issue::{IssueIntent, IssuePlan};
 use crate::error::Error;
+use crate::papers::error::PaperError;
 
 // A refusal travels in a header, whose size is limited. `ListPapers` names all cars and obstacles.
 const MAX_NAMED_VINS: usize = 3;
@@ -314,19 +315,19 @@ pub(super) fn ensure_ready(draft: &Draft) -> Result<(), Error> {
     }
     if !draft.missing.is_empty() {
         let missing = draft.missing.iter().map(describe_missing_value).collect();
-        return Err(Error::PaperIncomplete { missing });
+        return Err(PaperError::Incomplete { missing }.into());
     }
     Ok(())
 }
 
 pub(super) fn refuse_paper(obstacles: &[Text]) -> Error {
-    Error::PaperNotOffered {
+    Error::from(PaperError::NotOffered {
         problems: obstacles
             .iter()
             .take(MAX_NAMED_OBSTACLES)
             .map(|obstacle| obstacle.en.clone())
             .collect(),
-    }
+    })
 }
 
 fn describe_missing_value(value: &MissingValue) -> Violation {

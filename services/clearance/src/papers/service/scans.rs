@@ -13,6 +13,7 @@ use super::drafts::DraftCache;
 use super::issued::OpenedPrint;
 use super::list::PrintView;
 use super::{Papers, SelectedCases};
+use crate::cases::error::FileError;
 use crate::cases::service::document_files::OpenedFile;
 use crate::cases::store::document_files::content_to_column;
 use crate::domain::cases::Case;
@@ -21,6 +22,7 @@ use crate::domain::papers::PrintedPaper;
 use crate::domain::papers::history::IssueHistory;
 use crate::domain::trade::scan::{ScannedFile, is_same_document};
 use crate::error::Error;
+use crate::papers::error::PaperError;
 
 /// Most changes that a refusal names. `ListPapers` names all.
 const MAX_NAMED_CHANGES: usize = 10;
@@ -83,7 +85,7 @@ impl Papers {
                 .take(MAX_NAMED_CHANGES)
                 .map(describe_change)
                 .collect();
-            return Err(Error::PaperOutdated { problems });
+            return Err(PaperError::Outdated { problems }.into());
         }
 
         let cases = Vec::from_iter(&chosen.cases);
@@ -145,7 +147,7 @@ impl Papers {
             .store
             .find_print(tenant, &number)
             .await?
-            .ok_or(Error::PrintNotFound { number })?;
+            .ok_or(PaperError::PrintNotFound { number })?;
         Ok(AttachedScan {
             print: PrintView { stored, changes },
             case_ids,
@@ -235,7 +237,7 @@ impl Papers {
         let OpenedPrint { stored, chosen, .. } = self.open_print(caller, number).await?;
         let (Some(sha256), Some(case)) = (stored.scan_sha256, chosen.cases.first()) else {
             let number = number.to_owned();
-            return Err(Error::PrintNotScanned { number });
+            return Err(PaperError::PrintNotScanned { number }.into());
         };
         self.files
             .open_file_of_case(&chosen.caller, case, sha256, purpose)
@@ -256,7 +258,7 @@ impl Papers {
         let file = files
             .into_iter()
             .find(|file| file.exporter == chosen.exporter_code() && file.erased_at.is_none())
-            .ok_or_else(|| Error::FileNotFound {
+            .ok_or_else(|| FileError::NotFound {
                 sha256: sha256.to_owned(),
             })?;
 

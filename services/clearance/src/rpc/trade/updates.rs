@@ -4,6 +4,7 @@ use tongguan_access::Caller;
 use tongguan_api::clearance::v1 as pb;
 
 use crate::error::Error;
+use crate::trade::error::TradeError;
 use crate::trade::service::Trade;
 use crate::trade::service::contracts::{CompanyView, UpdatedContract};
 use crate::trade::wire::{contracts, update_mask};
@@ -36,8 +37,9 @@ pub(super) async fn save_company(
     repeat_on_conflict(stated_etag, || async {
         let stored = match trade.get_company(caller, &stated.code).await {
             // The first call creates the company.
-            Err(Error::TradeRecordNotFound { .. })
-                if !update_mask::has_paths(request.update_mask.as_ref()) =>
+            Err(error)
+                if let Some(TradeError::RecordNotFound { .. }) = error.downcast_ref()
+                    && !update_mask::has_paths(request.update_mask.as_ref()) =>
             {
                 return store(request.company.clone(), stated_etag).await;
             }

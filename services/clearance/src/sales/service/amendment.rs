@@ -13,6 +13,7 @@ use crate::domain::licences::{Batch, BatchState};
 use crate::domain::trade::Price;
 use crate::domain::trade::buyer::is_same_spelling;
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 use crate::licences::store::ensure_state;
 use crate::sales::store::amendment::{AmendedEntry, AmendmentWrite, CorrectedVin};
 use crate::trade::service::Car;
@@ -178,7 +179,7 @@ impl Sales {
             ));
         }
         if !problems.is_empty() {
-            return Err(Error::LicenceRule { problems });
+            return Err(LicenceError::LicenceRule { problems }.into());
         }
 
         if !amended.buyer_name.is_empty() {

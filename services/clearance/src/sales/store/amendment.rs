@@ -16,6 +16,7 @@ use crate::domain::papers::price::restate_price;
 use crate::domain::trade::kept_terms::KeptTerms;
 use crate::domain::trade::{Car, Price, TradeData};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 use crate::licences::store::{ensure_state, read_batch, save_batch};
 use crate::trade::store::entered::save_entered_values;
 use crate::trade::store::kept_terms::{read_kept_terms, write_kept_terms};
@@ -59,7 +60,7 @@ impl SaleStore {
         storage::transaction!(self.db, Error, |tx| {
             let stored = read_batch(tx, &context.tenant, id, true)
                 .await?
-                .ok_or(Error::BatchNotFound { id })?;
+                .ok_or(LicenceError::BatchNotFound { id })?;
             ensure_state(&stored, BatchState::Licensed, "AmendLicence")?;
 
             let mut batch = stored.clone();
@@ -167,11 +168,11 @@ impl SaleStore {
         let case = &mut tracked.case;
         batch
             .replace_line(replaced.id, case, today)
-            .map_err(|problems| Error::LicenceRule { problems })?;
+            .map_err(|problems| LicenceError::LicenceRule { problems })?;
         let licence = batch
             .licence
             .as_ref()
-            .ok_or(Error::BatchNotFound { id: batch.id })?;
+            .ok_or(LicenceError::BatchNotFound { id: batch.id })?;
 
         licence.grant_to(case, context.office.clone())?;
         case.batch = Some(batch.id);

@@ -8,9 +8,11 @@ use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
 
+use crate::cases::error::CaseError;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::store::{AuditEvent, CaseStore};
+use crate::certificates::error::CertificateError;
 use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::{Case, DecisionOutcome, RecordId, State};
@@ -21,6 +23,7 @@ use crate::domain::supervision::{
 };
 use crate::error::Error;
 use crate::metrics;
+use crate::supervision::error::SupervisionError;
 use crate::supervision::store::SupervisionStore;
 
 /// [`officers::decide_as_single_officer`] or [`officers::override_decision`].
@@ -95,7 +98,7 @@ impl Officers {
             .switch_for_change(officer, RecordId::Case(id))
             .await?;
         if !caller.person {
-            return Err(Error::PersonRequired);
+            return Err(CaseError::PersonRequired.into());
         }
         let hashed_fields = (id, request.is_ready, &request.reason, &caller.subject);
         let idempotency = self.callers.idempotent_request(
@@ -122,7 +125,7 @@ impl Officers {
             reason,
         } = request;
         if !caller.person {
-            return Err(Error::PersonRequired);
+            return Err(CaseError::PersonRequired.into());
         }
 
         let idempotency = self.callers.idempotent_request(
@@ -136,7 +139,7 @@ impl Officers {
         let decide =
             |case: &mut Case, _: Option<&mut CertificateState>, record: &mut DecisionContext| {
                 if case.officer_answers.pending_override().is_none() {
-                    return Err(Error::NoPendingOverride);
+                    return Err(SupervisionError::NoPendingOverride.into());
                 }
                 officers::drop_override_proposal(case, record, &action)?;
                 Ok(AuditEvent::with_reason("OVERRIDE_DROPPED", &action.reason))
@@ -279,7 +282,7 @@ impl Officers {
         let decide = |case: &mut Case,
                       certificate_state: Option<&mut CertificateState>,
                       record: &mut DecisionContext| {
-            let certificate_state = certificate_state.ok_or(Error::CertificateNotFound { id })?;
+            let certificate_state = certificate_state.ok_or(CertificateError::NotFound { id })?;
             let result =
                 officers::revoke_certificate(case, certificate_state, record, &action, revocation)?;
             Ok(build_audit_event(&result, &action))

@@ -5,6 +5,7 @@ use tongguan_rpc::PeerError;
 use uuid::Uuid;
 
 use super::officers::Officers;
+use crate::cases::error::CaseError;
 use crate::cases::service::timeline::Timeline;
 use crate::cases::store::AuditEvent;
 use crate::domain::cases::Case;
@@ -12,6 +13,7 @@ use crate::domain::cases::car_history::timeline::{REOPENED, SETTLED};
 use crate::domain::certificates::certificate::CertificateState;
 use crate::domain::supervision::{DecisionContext, reopen_entry, settle_entry};
 use crate::error::Error;
+use crate::supervision::error::SupervisionError;
 
 #[derive(Clone, Copy)]
 pub(crate) enum EntryAction {
@@ -44,7 +46,7 @@ impl Officers {
             reason,
         } = request;
         if !caller.person {
-            return Err(Error::PersonRequired);
+            return Err(CaseError::PersonRequired.into());
         }
         if let Some(&peer) = timeline.unreachable.first() {
             return Err(PeerError::Unavailable { peer }.into());
@@ -77,8 +79,8 @@ impl Officers {
                     reopen_entry(case, record, &action, history, entry)?;
                     REOPENED
                 }
-                (EntryAction::Settle, _) => return Err(Error::NoOpenEntry),
-                (EntryAction::Reopen, _) => return Err(Error::NoSettledEntry),
+                (EntryAction::Settle, _) => return Err(SupervisionError::NoOpenEntry.into()),
+                (EntryAction::Reopen, _) => return Err(SupervisionError::NoSettledEntry.into()),
             };
             Ok(AuditEvent::with_reason(event, &action.reason))
         };

@@ -9,6 +9,7 @@ use super::Supervision;
 use crate::cases::service::Page;
 use crate::cases::store::subscribers::Subscription;
 use crate::error::Error;
+use crate::supervision::error::SupervisionError;
 
 const DEFAULT_PAGE_SIZE: u32 = 50;
 const MAX_PAGE_SIZE: u32 = 1_000;
@@ -37,7 +38,7 @@ impl Supervision {
                 && self.config.importing_authorities.contains(&caller.tenant);
             let country = match caller.region.as_deref() {
                 Some(country) if is_importing_customs => country,
-                _ => return Err(Error::NotAnAuthority),
+                _ => return Err(SupervisionError::NotAnAuthority.into()),
             };
 
             if !subscription.destination.is_empty() && subscription.destination != country {

@@ -11,6 +11,7 @@ use crate::cases::store::settlements::{insert_settlement, reopen_settlements};
 use crate::cases::store::stop_orders::{read_stop_orders, save_stop_order};
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once};
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::{
     IssuedCertificate, lock_case_and_certificate, read_certificate, save_certificate,
 };
@@ -102,7 +103,7 @@ impl SupervisionStore {
         let revoke = |case: &mut Case,
                       state: Option<&mut CertificateState>,
                       record: &mut DecisionContext| {
-            let state = state.ok_or(Error::CertificateNotFound { id })?;
+            let state = state.ok_or(CertificateError::NotFound { id })?;
             // The case of an expired certificate is still open while the clock guard holds a jump.
             if !matches!(
                 state,

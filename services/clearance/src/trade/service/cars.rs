@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::edits::copy_terms_to_keep;
 use super::scans::reopen_for_change;
 use super::{Car, CarResult, Trade};
+use crate::cases::error::CaseError;
 use crate::cases::service::ensure_room_for_facts;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::AuditEvent;
@@ -21,6 +22,7 @@ use crate::domain::trade::{
     CarTerms, Company, Contract, InspectionRequest, ListedPrice, Price, TradeData, search_text_of,
 };
 use crate::error::Error;
+use crate::trade::error::TradeError;
 use crate::trade::store::cars::{NewCarRows, OpenCarOutcome};
 
 /// A car to be taken on.
@@ -147,7 +149,7 @@ impl Trade {
         let vin = car.vin;
         let vehicle = vehicle
             .filter(|vehicle| !vehicle.is_held_by_other_than(&company.code))
-            .ok_or(Error::VehicleNotRegistered { vin })?;
+            .ok_or(TradeError::VehicleNotRegistered { vin })?;
 
         let now = self.clock.now();
         // A contract can name an inspection body, which is then asked to inspect each new car.
@@ -205,12 +207,12 @@ impl Trade {
             warnings: Vec::new(),
         };
         let Some(id) = self.case_store.find_open_case(&caller.tenant, vin).await? else {
-            return Ok(refused(Error::VehicleExported { vin }));
+            return Ok(refused(CaseError::VehicleExported { vin }.into()));
         };
 
         let terms = self.store.find_car_terms(&caller.tenant, &[id]).await?;
         if terms.get(&id).and_then(|terms| terms.contract) != Some(contract.id) {
-            return Ok(refused(Error::CaseOpen { vin }));
+            return Ok(refused(CaseError::AlreadyOpen { vin }.into()));
         }
         Ok(CarResult {
             case_id: Some(id),

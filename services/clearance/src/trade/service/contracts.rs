@@ -17,6 +17,7 @@ use crate::domain::trade::kept_terms::SaleTerms;
 use crate::domain::trade::warning::SaleWarning;
 use crate::domain::trade::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::error::Error;
+use crate::trade::error::TradeError;
 use crate::trade::store::clauses::ClauseOwner;
 use crate::trade::store::contracts::ContractEffects;
 use crate::trade::store::restored_numbers::{NextNumbers, SeriesKind};
@@ -150,7 +151,7 @@ impl Trade {
 
         let company = company
             .filter(|company| caller.can_see_party(&company.code))
-            .ok_or(Error::TradeRecordNotFound { kind: "company" })?;
+            .ok_or(TradeError::RecordNotFound { kind: "company" })?;
         self.build_company_view(caller, company).await
     }
 
@@ -200,7 +201,7 @@ impl Trade {
     pub(super) async fn read_own_company(&self, caller: &Caller) -> Result<Company, Error> {
         let code = caller.organisation.as_deref().unwrap_or_default();
         let company = self.store.find_company(&caller.tenant, code).await?;
-        company.ok_or(Error::CompanyMissing)
+        company.ok_or_else(|| TradeError::CompanyMissing.into())
     }
 
     /// Stores a new sales contract of the caller's company. Fails if it names an inspection body that does not exist.
@@ -387,7 +388,7 @@ impl Trade {
         contracts
             .remove(&id)
             .filter(|contract| caller.can_see_party(&contract.exporter))
-            .ok_or(Error::TradeRecordNotFound { kind: "contract" })
+            .ok_or_else(|| TradeError::RecordNotFound { kind: "contract" }.into())
     }
 
     pub(crate) async fn get_contract(

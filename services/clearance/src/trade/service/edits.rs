@@ -7,6 +7,7 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::{Car, Trade};
+use crate::cases::error::CaseError;
 use crate::domain::cases::{Case, State};
 use crate::domain::trade::kept_terms::KeptTerms;
 use crate::domain::trade::scan::add_after_sales_terms;
@@ -90,8 +91,9 @@ impl Trade {
             };
 
             match self.replace_document(caller, case, scan).await {
+                Ok(()) => {}
                 // The car was submitted meanwhile, and its task will ask for a correction.
-                Ok(()) | Err(Error::Illegal(_)) => {}
+                Err(error) if let Some(CaseError::Illegal(_)) = error.downcast_ref() => {}
                 Err(error) => return Err(error),
             }
         }

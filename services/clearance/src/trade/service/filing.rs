@@ -5,6 +5,7 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::Trade;
+use crate::cases::error::CaseError;
 use crate::domain::cases::{Case, Document, DocumentKind};
 use crate::error::Error;
 
@@ -80,7 +81,7 @@ impl Trade {
         let mut document = filed
             .into_iter()
             .find(|document| document.id == id)
-            .ok_or(Error::DocumentNotFound { id })?;
+            .ok_or(CaseError::DocumentNotFound { id })?;
 
         document.replaced_by = Some(id);
         Ok(self

@@ -14,6 +14,7 @@ use crate::domain::cases::evidence::VehicleEvidence;
 use crate::domain::cases::peer_events::AffectedCases;
 use crate::domain::trade::{CarTerms, InspectionRequest};
 use crate::error::Error;
+use crate::trade::error::TradeError;
 use crate::trade::store::lists::OrderReader;
 
 /// The exporter's request that a body inspect several cars.
@@ -44,7 +45,7 @@ impl Trade {
             .peers
             .find_inviter_of_inspection_body(&caller.tenant, body)
             .await?
-            .ok_or(Error::TradeRecordNotFound {
+            .ok_or(TradeError::RecordNotFound {
                 kind: "inspection body",
             })?;
 

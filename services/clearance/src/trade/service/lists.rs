@@ -11,6 +11,7 @@ use uuid::Uuid;
 
 use super::views::{CarView, ViewOptions};
 use super::{PageRequest, Trade};
+use crate::cases::error::CaseError;
 use crate::cases::service::Page;
 use crate::cases::service::rights::{agent_credit_code, visible_exporter};
 use crate::domain::licences::{Batch, BatchState};
@@ -155,7 +156,7 @@ impl Trade {
             is_fresh: true,
         };
         let mut views = self.build_car_views(caller, &[staged], options).await?;
-        views.pop().ok_or(Error::CaseNotFound { id })
+        views.pop().ok_or_else(|| CaseError::NotFound { id }.into())
     }
 
     /// Reads the stage of one case. Returns "not found" unless the case matches the filter.
@@ -180,7 +181,9 @@ impl Trade {
                 1,
             )
             .await?;
-        listed.pop().ok_or(Error::CaseNotFound { id })
+        listed
+            .pop()
+            .ok_or_else(|| CaseError::NotFound { id }.into())
     }
 
     /// Lists the batches in the caller's reach, newest first.

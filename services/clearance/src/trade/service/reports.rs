@@ -12,6 +12,7 @@ use uuid::Uuid;
 
 use super::{Car, CarResult, Trade};
 use crate::cases::service::rights::ensure_exporter_of_record;
+use crate::certificates::error::CertificateError;
 use crate::certificates::service::CustomsInput;
 use crate::certificates::service::exits::check_event_date;
 use crate::certificates::service::requests::{ConsumeRequest, ExitRequest, ReserveRequest};
@@ -21,6 +22,7 @@ use crate::domain::cases::{Case, DocumentKind, Event, State, state_chart};
 use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::domain::licences::{Batch, MAX_VEHICLES};
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 use crate::licences::service::requests::{LicenceInput, NewBatch, RecordLicenceRequest};
 
 /// How long a certificate stays reserved if a report is interrupted before the certificate is used.
@@ -114,11 +116,14 @@ impl Trade {
                     .await
                 {
                     Ok(batch) => batches.push(batch),
-                    Err(Error::BatchRule { problems: broken }) => {
+                    Err(ref error)
+                        if let Some(LicenceError::BatchRule { problems: broken }) =
+                            error.downcast_ref() =>
+                    {
                         for id in members {
-                            let error = Error::BatchRule {
+                            let error = Error::from(LicenceError::BatchRule {
                                 problems: broken.clone(),
-                            };
+                            });
                             problems.insert(id, error);
                         }
                     }
@@ -258,7 +263,7 @@ impl Trade {
             // Without a certificate the call always fails. The state chart's error comes first, because it lists the allowed
             // steps.
             state_chart::next_state(case.state, case.history(), Event::Exit)?;
-            return Err(Error::CertificateNotUsed);
+            return Err(CertificateError::NotUsed.into());
         };
 
         // The exporter only reports a step and releases no car, so a test certificate is accepted.
@@ -357,7 +362,7 @@ fn ensure_can_join_batch(car: &Car) -> Result<&Car, Error> {
     };
 
     let problems = vec![problem];
-    Err(Error::BatchRule { problems })
+    Err(LicenceError::BatchRule { problems }.into())
 }
 
 /// Splits cases into batches. A licence has at most 20 cars, and one confirmation letter for each manufacturer.

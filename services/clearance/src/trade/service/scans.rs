@@ -9,6 +9,7 @@ use uuid::Uuid;
 use super::cars::ensure_can_be_submitted;
 use super::filing::is_only_filed;
 use super::{Car, CarResult, MAX_CARS, Trade};
+use crate::cases::error::FileError;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::document_files::DocumentFile;
 use crate::domain::cases::evidence::InspectionEvidence;
@@ -351,7 +352,7 @@ fn find_own_file(
     let file = files
         .iter()
         .find(|file| file.sha256 == sha256 && file.exporter == exporter && file.erased_at.is_none())
-        .ok_or_else(|| Error::FileNotFound {
+        .ok_or_else(|| FileError::NotFound {
             sha256: sha256.to_owned(),
         })?;
 

@@ -22,6 +22,7 @@ use crate::domain::trade::kept_terms::KeptTerms;
 use crate::domain::trade::warning::ChangedTerm;
 use crate::domain::trade::{Company, Contract};
 use crate::error::Error;
+use crate::trade::error::TradeError;
 
 /// The rows to write for a contract's cars with its next version.
 #[derive(Default)]
@@ -358,7 +359,7 @@ impl TradeStore {
 fn map_duplicate_number_error(error: storage::Error, contract: &Contract) -> Error {
     if error.is_unique_violation() {
         let number = contract.number.clone();
-        Error::ContractNumberTaken { number }
+        Error::from(TradeError::ContractNumberTaken { number })
     } else {
         error.into()
     }

@@ -10,6 +10,7 @@ use tongguan_vocabulary::{CN_EXPORT, Tenant};
 use super::Judge;
 use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::{EvidenceSet, StepOutput};
+use crate::cases::error::CaseError;
 use crate::domain::cases::Case;
 use crate::domain::cases::car_history::STRANGERS_CLAIM;
 use crate::domain::cases::current_judgement::CurrentJudgement;
@@ -129,7 +130,7 @@ impl Judge {
             .await?
             .pop();
         Ok(judged
-            .ok_or(Error::CaseNotFound { id: case.id })??
+            .ok_or(CaseError::NotFound { id: case.id })??
             .judgement)
     }
 
@@ -198,7 +199,7 @@ impl Judge {
         let (mut current, _) = self
             .read_current_evidence(tenant, &[&exported], Purpose::Action)
             .await?;
-        let mut evidence = current.pop().ok_or(Error::CaseNotFound { id: case.id })?;
+        let mut evidence = current.pop().ok_or(CaseError::NotFound { id: case.id })?;
 
         // The deregistration that follows an export does not stand against it.
         if let Some(vehicle) = &mut evidence.gathered.vehicle {

@@ -17,6 +17,7 @@ use crate::certificates::store::moves::take_last_certificate;
 use crate::domain::cases::Case;
 use crate::domain::licences::Batch;
 use crate::error::Error;
+use crate::licences::error::LicenceError;
 
 /// A licence, with its cars as they stand.
 pub(super) struct JudgedLicence {
@@ -152,7 +153,7 @@ impl Certificates {
     ) -> Result<JudgedLicence, Error> {
         let id = judged.batch.id;
         let batch = self.licence_store.find_batch(tenant, id).await?;
-        let batch = batch.ok_or(Error::BatchNotFound { id })?;
+        let batch = batch.ok_or(LicenceError::BatchNotFound { id })?;
 
         let records = self.read_cars_of_licence(tenant, &batch).await?;
         judged.with_records(batch, records, self.clock.now())

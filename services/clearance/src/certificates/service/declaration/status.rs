@@ -8,6 +8,7 @@ use tongguan_rpc::Violation;
 use tongguan_vocabulary::Vin;
 
 use super::DeclarationRequest;
+use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::evidence::CarFinding;
 use crate::domain::certificates::caveats::Caveats;
@@ -63,12 +64,12 @@ impl DeclarationStatus {
     }
 
     pub(super) fn to_refusal(&self, faults: &[Fault]) -> Error {
-        Error::DeclarationRefused {
+        Error::from(CertificateError::DeclarationRefused {
             faults: faults
                 .iter()
                 .map(|fault| self.describe_fault(*fault))
                 .collect(),
-        }
+        })
     }
 
     fn describe_fault(&self, fault: Fault) -> Violation {

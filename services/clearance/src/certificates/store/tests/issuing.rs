@@ -22,6 +22,7 @@ use crate::cases::store::tests::{
 };
 use crate::cases::store::work::WorkQueue;
 use crate::cases::store::{AuditEvent, CaseStore};
+use crate::certificates::error::IssuerError;
 use crate::certificates::store::issue::{LogSigningContext, PendingCertificate};
 use crate::certificates::store::log::LogStore;
 use crate::certificates::store::{CertificateStore, IssuedCertificate, SignedCertificate};
@@ -308,9 +309,10 @@ async fn failure_to_sign_the_checkpoint_rolls_the_issue_back(db: Database) {
     let barred = LogSigningContext {
         tree: Tree::new(),
         sign: Box::new(|_| {
-            ready(Err(Error::Barred {
+            ready(Err(IssuerError::Barred {
                 why: "a fork".into(),
-            }))
+            }
+            .into()))
             .boxed()
         }),
     };
@@ -318,7 +320,10 @@ async fn failure_to_sign_the_checkpoint_rolls_the_issue_back(db: Database) {
     let refused = certificate_store
         .issue_certificates(&change_context(), &mut batch, &barred)
         .await;
-    assert!(matches!(refused, Err(Error::Barred { .. })));
+    assert!(matches!(
+        refused.as_ref().err().and_then(Error::downcast_ref),
+        Some(IssuerError::Barred { .. })
+    ));
     assert!(log_store.list_leaf_hashes(0, 10).await.unwrap().is_empty());
     assert!(find_issued(&store, 1).await.is_none());
 
