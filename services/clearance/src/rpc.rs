@@ -18,7 +18,7 @@ use crate::cases::wire::{
 };
 use crate::certificates::rpc::verification;
 use crate::certificates::wire::declaration;
-use crate::certificates::wire::warnings::encode_reason;
+use crate::certificates::wire::warnings::encode_as_warning;
 use crate::papers::wire::encode_reviewed_batch;
 use crate::services::Services;
 use crate::trade::wire::application::encode_application;
@@ -228,7 +228,7 @@ methods! {
             let case = services.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
             let conflicts = services.certificates.warn_after_exit(&caller.tenant, &case).await;
             let mut case = licences::wire::encode_case_with_warnings(services.cases.present_case(caller, case).await);
-            case.warnings.extend(conflicts.into_iter().map(encode_reason));
+            case.warnings.extend(conflicts.into_iter().map(encode_as_warning));
             case
         };
         correct_exit(pb::CorrectExitRequest) changes Case(case_id) -> pb::Case => {
@@ -302,7 +302,7 @@ methods! {
             let issued = services.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
             let conflicts = services.certificates.warn_after_reservation(&caller.tenant, &issued).await;
             let mut reservation = pb::Reservation::from(issued);
-            reservation.warnings.extend(conflicts.into_iter().map(encode_reason));
+            reservation.warnings.extend(conflicts.into_iter().map(encode_as_warning));
             reservation
         };
         consume_certificate(pb::ConsumeCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate => {

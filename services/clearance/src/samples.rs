@@ -1,4 +1,6 @@
 //! Records for the tests of the stores and the worker.
+//!
+//! The crate of the rules has its own. A feature that shared them would compile that crate twice.
 
 use time::OffsetDateTime;
 use time::macros::date;

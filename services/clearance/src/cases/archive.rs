@@ -113,10 +113,11 @@ impl DocumentArchive {
         if self.can_keep_secrets(database).await? {
             return Ok(());
         }
-        Err(FileError::NotAccepted(format!(
+        let reason = format!(
             "this installation has no key to encrypt it: the operator puts 64 random hex digits into {MASTER_KEY} in the folder \
              clearance.service.keys of every replica, and restarts them"
-        )).into())
+        );
+        Err(FileError::NotAccepted(reason).into())
     }
 
     /// False if this installation needs a master key, and has only the publicly known one.

@@ -49,7 +49,8 @@ pub(crate) enum CaseError {
     /// The case rules out a permission that the state chart allows.
     #[error(transparent)]
     Objection(PermissionObstacle),
-    /// The case is in a licence batch, so it cannot be withdrawn.
+    /// The case is in a licence batch, so it cannot be withdrawn. Callers see the same refusal as
+    /// for `LicenceError::BatchRule`, which this feature may not name.
     #[error("this breaks a rule of licence batches: {0}")]
     InBatch(FieldFault),
     /// The worker's claim is stale, or another writer changed the case first.
@@ -71,7 +72,8 @@ pub(crate) enum CaseError {
 }
 
 impl CaseError {
-    /// True if another writer changed the case first, so that a step no longer applies.
+    /// True for an illegal transition or a write conflict. A background step meets these when
+    /// another writer has changed the case first.
     pub(crate) fn is_overtaken(&self) -> bool {
         matches!(self, Self::Illegal(_) | Self::WriteConflict { .. })
     }

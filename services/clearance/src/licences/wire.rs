@@ -280,7 +280,7 @@ fn encode_batch_state(state: BatchState) -> licence_batch::State {
     }
 }
 
-pub(crate) fn decode_state_of_batch(state: licence_batch::State) -> Option<BatchState> {
+pub(crate) fn decode_batch_state(state: licence_batch::State) -> Option<BatchState> {
     match state {
         licence_batch::State::Unspecified => None,
         licence_batch::State::Open => Some(BatchState::Open),

@@ -464,7 +464,7 @@ impl ExportTrade for TradeHandlers {
     ) -> RpcResult<pb::ListLicenceBatchesResponse> {
         let caller = caller(&request)?;
         let request = request.into_inner();
-        let state = requests::decode_batch_state(request.state)?;
+        let state = requests::decode_batch_state_filter(request.state)?;
         let page = decode_page(request.page_token, request.page_size);
 
         let batches = self.service.list_batches(&caller, state, page).await?;

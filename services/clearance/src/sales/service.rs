@@ -18,7 +18,7 @@ use crate::buyer_links::service::BuyerLinks;
 use crate::cases::error::CaseError;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::domain::cases::calendar::GuardedTime;
-use crate::domain::cases::{Event, State, state_chart};
+use crate::domain::cases::{Event, State};
 use crate::domain::certificates::standing::{Standing, StandingInput, find_standing};
 use crate::domain::trade::replacement::Replacement;
 use crate::domain::trade::warning::SaleWarning;
@@ -129,7 +129,7 @@ impl Sales {
         }
 
         if !(may_revoke && car.case.state == State::Certified) {
-            state_chart::next_state(car.case.state, car.case.history(), Event::Withdraw)?;
+            car.case.ensure_allows(Event::Withdraw)?;
         }
         if car.trade.keeps_former_buyer() {
             return Err(Error::invalid_field(

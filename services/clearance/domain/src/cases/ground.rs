@@ -74,7 +74,8 @@ pub enum Ground {
     CarUpdated,
     /// A stop that the decision names was lifted.
     StopLifted,
-    /// A later release stored a ground that this one does not know.
+    /// A later release stored a ground that this one does not know, or the ground is withheld from
+    /// the car's other cases.
     #[serde(other)]
     Unknown,
 }

@@ -10,7 +10,7 @@ use crate::cases::decision::{
 };
 use crate::cases::judgement::{Judgement, StaleJudgement, Weight};
 use crate::cases::reason::BilingualSentence;
-use crate::cases::state_chart::{self, Event};
+use crate::cases::state_chart::Event;
 use crate::cases::stop_order::{self, StopOrder, StopOrderKind};
 use crate::cases::verdict::EvidenceOrigin;
 use crate::certificates::approved::{self};
@@ -171,7 +171,7 @@ impl<'a> DecidingOfficers<'a> {
         }
 
         let event = self.event_for_outcome(outcome);
-        state_chart::next_state(case.state, case.history(), event)?;
+        case.ensure_allows(event)?;
         case.ensure_officers_may_permit(event)?;
 
         if outcome != DecisionOutcome::Ready {

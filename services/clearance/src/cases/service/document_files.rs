@@ -161,10 +161,11 @@ impl DocumentFiles {
         if (other_bytes + size_bytes).unsigned_abs() <= quota {
             return Ok(());
         }
-        Err(FileError::NotAccepted(format!(
+        let reason = format!(
             "the exporter has {other_bytes} bytes of files that no submitted case names, and {quota} are allowed \
              (clearance.service.max_unattached_bytes): submit their cases, or ask the operator to erase them"
-        )).into())
+        );
+        Err(FileError::NotAccepted(reason).into())
     }
 
     /// Checks the whole file, and stores it. Storing the same file again changes nothing.
@@ -514,9 +515,10 @@ fn validate_uploaded_file(sha256: &str, bytes: &[u8]) -> Result<MediaType, Error
     let actual = Digest::of(bytes).to_string();
     if actual != sha256 {
         let size = bytes.len();
-        return Err(FileError::Refused(FileRefusal::of_request(format!(
+        let reason = format!(
             "the {size} bytes that arrived have the SHA-256 {actual}, not {sha256}: send the whole file again"
-        ))).into());
+        );
+        return Err(FileRefusal::of_request(reason).into());
     }
 
     let media = MediaType::detect(bytes)
@@ -526,7 +528,6 @@ fn validate_uploaded_file(sha256: &str, bytes: &[u8]) -> Result<MediaType, Error
 }
 
 fn file_too_large_error(limit: usize) -> Error {
-    Error::from(FileError::Refused(FileFault::TooLarge.because(format!(
-        "it has more than {limit} bytes: scan it at a lower resolution"
-    ))))
+    let reason = format!("it has more than {limit} bytes: scan it at a lower resolution");
+    FileFault::TooLarge.because(reason).into()
 }

@@ -16,7 +16,7 @@ use super::rights::{
 use crate::cases::error::CaseError;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::mandates::UnpublishedMandate;
-use crate::domain::cases::{Case, Document, DocumentKind, Event, state_chart};
+use crate::domain::cases::{Case, Document, DocumentKind, Event};
 use crate::error::Error;
 
 /// Adds a document to a case, in place of the one that it `replaces`. An agent's mandate holds at once only on a case that the
@@ -42,7 +42,7 @@ pub(super) fn attach_or_propose(
         ensure_may_prepare_case(caller, case, today)?;
     }
     // Documents can change as long as the case can be submitted.
-    state_chart::next_state(case.state, case.history(), Event::Submit)?;
+    case.ensure_allows(Event::Submit)?;
 
     if let Some(id) = replaces {
         // Removing the exporter's mandate would bring an earlier one back.

@@ -15,7 +15,7 @@ use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::calendar::end_of_day_in_china;
 use crate::domain::cases::case::VehicleSummary;
 use crate::domain::cases::judgement::StaleJudgement;
-use crate::domain::cases::{Case, Event, state_chart};
+use crate::domain::cases::{Case, Event};
 use crate::domain::certificates::amendment::{AmendingOfficer, amend_case};
 use crate::error::Error;
 
@@ -113,7 +113,7 @@ impl Certificates {
             return stored.ok_or_else(|| refusal.into());
         }
         let mut case = self.cases.get_case(caller, old.case).await?;
-        state_chart::next_state(case.state, case.history(), Event::Amend)?;
+        case.ensure_allows(Event::Amend)?;
         let approval = approval.ok_or(StaleJudgement)?;
 
         let officer = self.amending_officer(caller);

@@ -56,7 +56,7 @@ pub(super) fn encode_caveat(caveats: &Caveats, reason: Reason) -> pb::LicenceBat
 }
 
 /// A warning with the sentence of its reason.
-pub(crate) fn encode_reason(reason: Reason) -> pb::LicenceBatchWarning {
+pub(crate) fn encode_as_warning(reason: Reason) -> pb::LicenceBatchWarning {
     encode_warning(reason.code(), |language| reason.text(language))
 }
 

@@ -15,7 +15,7 @@ use crate::cases::store::AuditEvent;
 use crate::domain::cases::case::has_room_for_facts;
 use crate::domain::cases::evidence::VehicleEvidence;
 use crate::domain::cases::ground::Ground;
-use crate::domain::cases::{Case, DeclaredFacts, Event, State, Trip, state_chart};
+use crate::domain::cases::{Case, DeclaredFacts, Event, State, Trip};
 use crate::domain::trade::unreadable_facts::warn_of_unreadable_facts;
 use crate::domain::trade::warning::SaleWarning;
 use crate::domain::trade::{
@@ -439,7 +439,7 @@ impl Trade {
 
 /// Fails unless documents and facts of the case can still change.
 pub(super) fn ensure_can_be_submitted(case: &Case) -> Result<(), Error> {
-    state_chart::next_state(case.state, case.history(), Event::Submit)?;
+    case.ensure_allows(Event::Submit)?;
     Ok(())
 }
 

@@ -18,7 +18,7 @@ use crate::certificates::service::exits::check_event_date;
 use crate::certificates::service::requests::{ConsumeRequest, ExitRequest, ReserveRequest};
 use crate::domain::cases::case::PermissionObstacle;
 use crate::domain::cases::exit::VehicleExit;
-use crate::domain::cases::{Case, DocumentKind, Event, State, state_chart};
+use crate::domain::cases::{Case, DocumentKind, Event, State};
 use crate::domain::certificates::certificate::{CertificateRefusal, CertificateState};
 use crate::domain::licences::{Batch, MAX_VEHICLES};
 use crate::error::Error;
@@ -262,7 +262,7 @@ impl Trade {
         let Some(certificate_id) = case.certificate() else {
             // Without a certificate the call always fails. The state chart's error comes first, because it lists the allowed
             // steps.
-            state_chart::next_state(case.state, case.history(), Event::Exit)?;
+            case.ensure_allows(Event::Exit)?;
             return Err(CertificateError::NotUsed.into());
         };
 

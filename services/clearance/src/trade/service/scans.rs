@@ -14,7 +14,7 @@ use crate::cases::store::AuditEvent;
 use crate::cases::store::document_files::DocumentFile;
 use crate::domain::cases::evidence::InspectionEvidence;
 use crate::domain::cases::ground::Ground;
-use crate::domain::cases::{Case, Document, DocumentKind, Event, State, state_chart};
+use crate::domain::cases::{Case, Document, DocumentKind, Event, State};
 use crate::domain::trade::scan::{Scan, ScanContext, ScannedFile, is_same_document};
 use crate::error::Error;
 use crate::trade::store::lists::{CarFilter, ListScope};
@@ -141,7 +141,7 @@ impl Trade {
             return Ok(());
         }
 
-        state_chart::next_state(case.state, case.history(), Event::Withdraw)?;
+        case.ensure_allows(Event::Withdraw)?;
         if let Some(batch) = case.batch {
             self.licences
                 .remove_from_own_batch(caller, batch, vec![case.id])

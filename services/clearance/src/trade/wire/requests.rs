@@ -18,7 +18,7 @@ use crate::domain::licences::BatchState;
 use crate::domain::trade::scan::Scan;
 use crate::domain::trade::{CarTerms, ListedPrice};
 use crate::licences::service::requests::LicenceInput;
-use crate::licences::wire::decode_state_of_batch;
+use crate::licences::wire::decode_batch_state;
 use crate::trade::service::MAX_CARS;
 use crate::trade::service::cars::{CarUpdate, NewCar};
 use crate::trade::service::inspections::InspectionBooking;
@@ -423,11 +423,11 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
     })
 }
 
-pub(crate) fn decode_batch_state(number: i32) -> Result<Option<BatchState>, Invalid> {
+pub(crate) fn decode_batch_state_filter(number: i32) -> Result<Option<BatchState>, Invalid> {
     let mut violations = Violations::default();
     let state = violations.optional_enumeration("state", number);
     violations.finish()?;
-    Ok(state.and_then(decode_state_of_batch))
+    Ok(state.and_then(decode_batch_state))
 }
 
 pub(crate) fn decode_licence_report(

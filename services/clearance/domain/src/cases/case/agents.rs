@@ -1,4 +1,5 @@
-//! The agent of a case. A mandate is the agent's own word until the exporter attaches or confirms it.
+//! The agent of a case. A mandate is the agent's own word until the exporter attaches or confirms
+//! it.
 
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -10,7 +11,8 @@ use crate::cases::mandate::{agent_of, find_faults_of_mandate, find_period};
 /// Most revoked agents that a case remembers. The oldest revocation gives way.
 const MAX_REVOKED_AGENTS: usize = 100;
 
-/// The agent of a case, and the mandates that wait. The mandate in force is one of the case's documents.
+/// The agent of a case, and the mandates that wait. The mandate in force is one of the case's
+/// documents.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Mandates {
     pub(super) agent: Option<String>,
@@ -18,7 +20,8 @@ pub struct Mandates {
     pub(super) waiting: Vec<Document>,
 }
 
-/// How the agent of a case got its mandate. A mandate that an earlier release stored has the default, and counts as confirmed.
+/// How the agent of a case got its mandate. A mandate that an earlier release stored has the
+/// default, and counts as confirmed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct MandateHistory {
@@ -45,12 +48,14 @@ impl Default for Mandates {
 }
 
 impl Mandates {
-    /// Credit code of the agent that handles the case; empty if there is none. `None` if version 0.1.0 stored the case.
+    /// Credit code of the agent that handles the case; empty if there is none. `None` if version
+    /// 0.1.0 stored the case.
     pub fn recorded_agent(&self) -> Option<&str> {
         self.agent.as_deref()
     }
 
-    /// Mandates that wait for the exporter's confirmation, one for each agent. They are no documents of the case yet.
+    /// Mandates that wait for the exporter's confirmation, one for each agent. They are no
+    /// documents of the case yet.
     pub fn waiting(&self) -> &[Document] {
         &self.waiting
     }
@@ -70,7 +75,8 @@ impl Mandates {
         &self.history.revoked_agents
     }
 
-    /// Marks a change that the registry must learn. The registry orders changes by the version of the case.
+    /// Marks a change that the registry must learn. The registry orders changes by the version of
+    /// the case.
     pub fn revision(&self) -> u32 {
         self.history.revision
     }
@@ -119,7 +125,8 @@ impl Case {
             .filter(|document| !agent.is_empty() && agent_of(document) == agent)
     }
 
-    /// The mandate that lets the agent change the exporter's vehicle during its period: confirmed, and without a fault.
+    /// The mandate that lets the agent change the exporter's vehicle during its period: confirmed,
+    /// and without a fault.
     pub fn mandate_for_vehicle(&self) -> Option<&Document> {
         let document = self.mandate_in_force()?;
         let (_, last_day) = find_period(document)?;
@@ -165,7 +172,8 @@ impl Case {
         self.mandates.history.is_unconfirmed = true;
     }
 
-    /// Keeps an agent's mandate for the exporter to confirm, in place of an earlier one of that agent.
+    /// Keeps an agent's mandate for the exporter to confirm, in place of an earlier one of that
+    /// agent.
     pub fn propose_mandate(&mut self, document: Document) {
         self.mandates
             .waiting
@@ -173,7 +181,8 @@ impl Case {
         self.mandates.waiting.push(document);
     }
 
-    /// Confirms a waiting mandate, or the one in force. Returns false if the case has no such mandate.
+    /// Confirms a waiting mandate, or the one in force. Returns false if the case has no such
+    /// mandate.
     pub fn confirm_mandate(&mut self, id: Uuid) -> bool {
         if let Some(waiting) = self
             .mandates
@@ -220,13 +229,15 @@ impl Case {
         history.revision += 1;
     }
 
-    /// The agent that the newest mandate of a case of version 0.1.0 names. That version did not note it in the case.
+    /// The agent that the newest mandate of a case of version 0.1.0 names. That version did not
+    /// note it in the case.
     pub fn find_unrecorded_agent(&self) -> Option<&str> {
         let mandate = self.latest_document(DocumentKind::Mandate)?;
         Some(agent_of(mandate)).filter(|agent| self.mandates.agent.is_none() && !agent.is_empty())
     }
 
-    /// Makes an agent the case's with a confirmed mandate. An empty code leaves the case without one.
+    /// Makes an agent the case's with a confirmed mandate. An empty code leaves the case without
+    /// one.
     pub fn appoint_agent(&mut self, agent: String) {
         let is_same_agent = self.agent_code() == agent;
         self.mandates

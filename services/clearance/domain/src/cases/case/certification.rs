@@ -18,10 +18,10 @@ pub struct Certification {
 }
 
 impl Certification {
-    /// The first certificate of a case, which ends by `limit`.
+    /// A certificate that ends by `limit`, in a case that was first certified at `first_issued_at`.
     pub fn new(
         certificate: Uuid,
-        issued_at: OffsetDateTime,
+        first_issued_at: OffsetDateTime,
         expires_at: OffsetDateTime,
         limit: ExpiryLimit,
     ) -> Self {
@@ -29,7 +29,7 @@ impl Certification {
             certificate: Some(certificate),
             expires_at,
             limit: Some(limit),
-            first_issued_at: issued_at,
+            first_issued_at,
         }
     }
 }
@@ -65,7 +65,8 @@ impl Case {
     ) -> Result<(), IllegalTransition> {
         self.apply_event(event)?;
 
-        // If the certificate does not end at the case's earliest limit, an officer chose its last day.
+        // If the certificate does not end at the case's earliest limit, an officer chose its last
+        // day.
         let limit = self
             .certificate_expiry_day_and_limit()
             .filter(|(last_day, _)| end_of_day_in_china(*last_day) == expires_at)

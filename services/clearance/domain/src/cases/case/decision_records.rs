@@ -33,7 +33,8 @@ impl DecisionRecords {
         &self.obsolete_scans
     }
 
-    /// Stored files and the author of the compliance status; `None` if an older version judged the case.
+    /// Stored files and the author of the compliance status; `None` if an older version judged the
+    /// case.
     pub fn provenance(&self) -> Option<&Provenance> {
         self.provenance.as_ref()
     }

@@ -53,7 +53,8 @@ impl OfficerAnswers {
         &self.waived_blockers
     }
 
-    /// True if one officer of the tenant, without a second person, settled an entry of the car's history or accepted its damage.
+    /// True if one officer of the tenant, without a second person, settled an entry of the car's
+    /// history or accepted its damage.
     pub fn is_self_settled(&self) -> bool {
         self.is_self_settled
     }

@@ -12,7 +12,7 @@ use tongguan_vocabulary::{Country, Tenant, Vin};
 use uuid::Uuid;
 
 use super::agents::MandateHistory;
-use super::way_out::{Clearance, Deregistration, Progress, RecordedExit};
+use super::way_out::{AfterUse, Deregistration, Progress, RecordedExit};
 use super::{
     Case, Certification, CustomsValues, DecisionRecords, DeclaredFacts, ExpiryLimit, Exporter,
     Licence, Mandates, OfficerAnswers, OverrideProposal, RetryWait, Suspension, Trip,
@@ -333,7 +333,7 @@ impl StoredCase<'_> {
     fn take_suspension(&mut self) -> Option<Suspension> {
         let blockers = std::mem::take(&mut self.late_blockers).into_owned();
         let Some(reason) = self.suspended_because.take() else {
-            return Suspension::without_grounds(self.barred, blockers);
+            return Suspension::with_unknown_ground(self.barred, blockers);
         };
 
         Some(Suspension(ChangeAfterDecision {
@@ -366,7 +366,7 @@ impl StoredCase<'_> {
                 remind_at: self.remind_at,
             },
         };
-        WayOut(Progress::Cleared(Clearance {
+        WayOut(Progress::Cleared(AfterUse {
             exit,
             deadline: self.deregister_by,
             deregistration,

@@ -14,7 +14,10 @@ pub struct Suspension(pub(super) ChangeAfterDecision);
 
 impl Suspension {
     /// A suspension of which only the ban and the blockers are known. `None` if it has neither.
-    pub(super) fn without_grounds(bans_export: bool, blockers: Vec<ExportBlocker>) -> Option<Self> {
+    pub(super) fn with_unknown_ground(
+        bans_export: bool,
+        blockers: Vec<ExportBlocker>,
+    ) -> Option<Self> {
         (bans_export || !blockers.is_empty()).then(|| {
             Self(ChangeAfterDecision {
                 bans_export,
@@ -26,7 +29,7 @@ impl Suspension {
 
     /// Reduces it to what the car's other cases may read.
     pub(in crate::cases) fn into_history(self) -> Option<Self> {
-        Self::without_grounds(self.0.bans_export, self.0.blockers)
+        Self::with_unknown_ground(self.0.bans_export, self.0.blockers)
     }
 }
 
@@ -46,7 +49,8 @@ impl Case {
         self.recorded_change().map_or(&[], |change| &change.grounds)
     }
 
-    /// True if the suspension forbids the export. Then no officer can release the vehicle while its cause lasts.
+    /// True if the suspension forbids the export. Then no officer can release the vehicle while its
+    /// cause lasts.
     pub fn is_barred(&self) -> bool {
         self.recorded_change()
             .is_some_and(|change| change.bans_export)
@@ -85,7 +89,8 @@ impl Case {
         Ok(())
     }
 
-    /// Reopens a READY case that cannot be applied for because of this obstacle, so that it can be submitted.
+    /// Reopens a READY case that cannot be applied for because of this obstacle, so that it can be
+    /// submitted.
     pub fn reopen_for_submission(
         &mut self,
         obstacle: Option<&ChangeAfterDecision>,

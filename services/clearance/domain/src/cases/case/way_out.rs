@@ -20,12 +20,12 @@ pub(super) enum Progress {
         until: OffsetDateTime,
     },
     /// Customs has used the certificate.
-    Cleared(Clearance),
+    Cleared(AfterUse),
 }
 
 /// What follows the use of a certificate. The exit and the deregistration come in either order.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Clearance {
+pub(super) struct AfterUse {
     pub(super) exit: Option<RecordedExit>,
     /// Last day for the deregistration.
     pub(super) deadline: Option<Date>,
@@ -44,7 +44,7 @@ pub(super) enum Deregistration {
     Done { day: Date, document: String },
 }
 
-impl Clearance {
+impl AfterUse {
     /// Sets the deadline to two months after `day`, and schedules the next reminder.
     fn start_deadline(&mut self, day: Date, reminder_days: &[u16], now: OffsetDateTime) {
         let deadline = deregistration_deadline(day);
@@ -67,29 +67,29 @@ impl WayOut {
 
     /// True if customs has used the certificate.
     pub fn is_certificate_used(&self) -> bool {
-        self.clearance().is_some()
+        self.after_use().is_some()
     }
 
     /// The recorded exit.
     pub fn exit(&self) -> Option<&VehicleExit> {
-        Some(&self.clearance()?.exit.as_ref()?.exit)
+        Some(&self.after_use()?.exit.as_ref()?.exit)
     }
 
     /// True if the exit was entered only after the certificate had expired.
     pub fn is_exit_reported_afterwards(&self) -> bool {
-        self.clearance()
-            .and_then(|clearance| clearance.exit.as_ref())
+        self.after_use()
+            .and_then(|after_use| after_use.exit.as_ref())
             .is_some_and(|recorded| recorded.is_reported_afterwards)
     }
 
     /// Last day for the deregistration.
     pub fn deregister_by(&self) -> Option<Date> {
-        self.clearance()?.deadline
+        self.after_use()?.deadline
     }
 
     /// Day of the deregistration.
     pub fn deregistered(&self) -> Option<Date> {
-        match self.clearance()?.deregistration {
+        match self.after_use()?.deregistration {
             Deregistration::Done { day, .. } => Some(day),
             Deregistration::Due { .. } => None,
         }
@@ -97,7 +97,7 @@ impl WayOut {
 
     /// Number of the deregistration document; empty if it is not known.
     pub fn deregistration_document(&self) -> &str {
-        match self.clearance().map(|clearance| &clearance.deregistration) {
+        match self.after_use().map(|after_use| &after_use.deregistration) {
             Some(Deregistration::Done { document, .. }) => document,
             _ => "",
         }
@@ -105,7 +105,7 @@ impl WayOut {
 
     /// When the exporter is next reminded of the deregistration.
     pub fn remind_at(&self) -> Option<OffsetDateTime> {
-        match self.clearance()?.deregistration {
+        match self.after_use()?.deregistration {
             Deregistration::Due { remind_at } => remind_at,
             Deregistration::Done { .. } => None,
         }
@@ -120,7 +120,7 @@ impl WayOut {
     /// Records the use of the certificate, unless it is used already.
     pub(super) fn use_certificate(&mut self) {
         if !self.is_certificate_used() {
-            self.0 = Progress::Cleared(Clearance {
+            self.0 = Progress::Cleared(AfterUse {
                 exit: None,
                 deadline: None,
                 deregistration: Deregistration::Due { remind_at: None },
@@ -141,9 +141,9 @@ impl WayOut {
         now: OffsetDateTime,
     ) {
         self.use_certificate();
-        if let Some(clearance) = self.clearance_mut() {
-            clearance.start_deadline(recorded.exit.date, reminder_days, now);
-            clearance.exit = Some(recorded);
+        if let Some(after_use) = self.after_use_mut() {
+            after_use.start_deadline(recorded.exit.date, reminder_days, now);
+            after_use.exit = Some(recorded);
         }
     }
 
@@ -154,22 +154,22 @@ impl WayOut {
         reminder_days: &[u16],
         now: OffsetDateTime,
     ) {
-        if let Some(clearance) = self.clearance_mut() {
-            clearance.deregistration = Deregistration::Due { remind_at: None };
-            clearance.start_deadline(day, reminder_days, now);
+        if let Some(after_use) = self.after_use_mut() {
+            after_use.deregistration = Deregistration::Due { remind_at: None };
+            after_use.start_deadline(day, reminder_days, now);
         }
     }
 
-    fn clearance(&self) -> Option<&Clearance> {
+    fn after_use(&self) -> Option<&AfterUse> {
         match &self.0 {
-            Progress::Cleared(clearance) => Some(clearance),
+            Progress::Cleared(after_use) => Some(after_use),
             _ => None,
         }
     }
 
-    fn clearance_mut(&mut self) -> Option<&mut Clearance> {
+    fn after_use_mut(&mut self) -> Option<&mut AfterUse> {
         match &mut self.0 {
-            Progress::Cleared(clearance) => Some(clearance),
+            Progress::Cleared(after_use) => Some(after_use),
             _ => None,
         }
     }
@@ -179,7 +179,8 @@ impl WayOut {
 impl Case {
     /// Records that customs has reserved the certificate.
     pub fn reserve_certificate(&mut self, until: OffsetDateTime) -> Result<(), IllegalTransition> {
-        // An expired reservation is released first, because the state chart has only one way to RESERVED.
+        // An expired reservation is released first, because the state chart has only one way to
+        // RESERVED.
         if self.state == State::Reserved {
             self.apply_event(Event::Release)?;
         }
@@ -188,7 +189,8 @@ impl Case {
         Ok(())
     }
 
-    /// Records that customs used the certificate. The deregistration deadline starts now, even if the exit is never recorded.
+    /// Records that customs used the certificate. The deregistration deadline starts now, even if
+    /// the exit is never recorded.
     pub fn record_certificate_use(
         &mut self,
         reminder_days: &[u16],
@@ -200,7 +202,8 @@ impl Case {
         Ok(())
     }
 
-    /// The case as it would be had customs used its certificate, to judge a car that is said to have left.
+    /// The case as it would be had customs used its certificate, to judge a car that is said to
+    /// have left.
     #[must_use]
     pub fn assume_certificate_used(mut self) -> Self {
         self.way_out.use_certificate();
@@ -225,20 +228,20 @@ impl Case {
 
     /// Replaces the recorded exit. Another day restarts the deregistration deadline.
     pub fn correct_exit(&mut self, exit: VehicleExit, reminder_days: &[u16], now: OffsetDateTime) {
-        if let Some(clearance) = self.way_out.clearance_mut()
-            && let Some(recorded) = &mut clearance.exit
+        if let Some(after_use) = self.way_out.after_use_mut()
+            && let Some(recorded) = &mut after_use.exit
         {
             let day = exit.date;
             if std::mem::replace(&mut recorded.exit, exit).date != day {
-                clearance.start_deadline(day, reminder_days, now);
+                after_use.start_deadline(day, reminder_days, now);
             }
         }
     }
 
     /// Gives a recorded exit another declaration number.
     pub fn correct_declaration_of_exit(&mut self, number: &str) {
-        if let Some(clearance) = self.way_out.clearance_mut()
-            && let Some(recorded) = &mut clearance.exit
+        if let Some(after_use) = self.way_out.after_use_mut()
+            && let Some(recorded) = &mut after_use.exit
         {
             number.clone_into(&mut recorded.exit.declaration);
         }
@@ -246,15 +249,15 @@ impl Case {
 
     /// Schedules the next reminder of a deregistration that is due; `None` after the last one.
     pub fn schedule_reminder(&mut self, next: Option<OffsetDateTime>) {
-        if let Some(clearance) = self.way_out.clearance_mut()
-            && let Deregistration::Due { remind_at } = &mut clearance.deregistration
+        if let Some(after_use) = self.way_out.after_use_mut()
+            && let Deregistration::Due { remind_at } = &mut after_use.deregistration
         {
             *remind_at = next;
         }
     }
 
-    /// The day on which the registry says that the vehicle was deregistered, if the certificate was used. That belongs to the
-    /// export, so such a car is not judged again.
+    /// The day on which the registry says that the vehicle was deregistered, if the certificate was
+    /// used. That belongs to the export, so such a car is not judged again.
     pub fn find_deregistration_after_use(&self, gathered: &GatheredEvidence) -> Option<Date> {
         let day = gathered.vehicle.as_ref()?.deregistered?;
         self.way_out.is_certificate_used().then(|| day.last())
@@ -263,17 +266,17 @@ impl Case {
     /// Records the deregistration on this day.
     pub fn deregister(&mut self, day: Date) -> Result<(), IllegalTransition> {
         self.apply_event(Event::Deregister)?;
-        if let Some(clearance) = self.way_out.clearance_mut() {
+        if let Some(after_use) = self.way_out.after_use_mut() {
             let document = String::new();
-            clearance.deregistration = Deregistration::Done { day, document };
+            after_use.deregistration = Deregistration::Done { day, document };
         }
         Ok(())
     }
 
     /// Records the number of the document that shows the deregistration.
     pub fn record_deregistration_document(&mut self, number: &str) {
-        if let Some(clearance) = self.way_out.clearance_mut()
-            && let Deregistration::Done { document, .. } = &mut clearance.deregistration
+        if let Some(after_use) = self.way_out.after_use_mut()
+            && let Deregistration::Done { document, .. } = &mut after_use.deregistration
         {
             number.clone_into(document);
         }
