@@ -356,9 +356,9 @@ impl BuyerLinks {
         let mut caveats = Caveats::default();
         if let Some(car) = certified {
             let signed = tongguan_certificate::Certificate::from_cose(&car.issued.cose)?;
-            background = self
-                .certificates
-                .derive_background(tenant, &case, signed.record());
+            background =
+                self.certificates
+                    .derive_background(tenant, &case, &car.issued, signed.record());
             caveats = car.list_caveats();
             // The page says that it is incomplete. The other services were asked before.
             if let Some(outage) = car.outage.filter(|_| unreachable.is_empty()) {

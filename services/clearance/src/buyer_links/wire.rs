@@ -13,6 +13,7 @@ use tongguan_vocabulary::{FieldFault, PartialDate};
 
 use super::service::{BuyerFile, BuyerView, NewBuyerLink};
 use super::store::{BuyerLink, LinkHandover};
+use crate::certificates::service::sources::Background;
 use crate::certificates::wire::warnings::encode_caveats;
 use crate::certificates::wire::{encode_background, encode_headline};
 use crate::domain::buyer_links::{DOWNLOADABLE, Downloads};
@@ -122,6 +123,11 @@ impl From<BuyerView> for pb::BuyerView {
         let odometer_history = encode_odometer_history(view.disclosure.readings, &view.gathered);
         let vehicle = view.gathered.vehicle.unwrap_or_default();
         let certificate = view.certificate.map_or_default(pb::Certificate::from);
+        let first_registered_attested = is_first_registration_attested(
+            &case,
+            view.background.as_ref(),
+            vehicle.first_registered,
+        );
         let mut background = encode_background(view.background);
         if background.headline.is_none() && case.is_test(&view.tenant) {
             background.headline = Some(encode_headline(HeadlineKind::Test.into()));
@@ -130,10 +136,7 @@ impl From<BuyerView> for pb::BuyerView {
         Self {
             headline: background.headline,
             sources: background.sources,
-            first_registered_attested: is_first_registration_attested(
-                &case,
-                vehicle.first_registered,
-            ),
+            first_registered_attested,
             language: view.language,
             latin_name: view.description.latin_name,
             shipment: Some(pb::Shipment {
@@ -186,18 +189,29 @@ fn encode_file(file: BuyerFile) -> pb::BuyerFile {
     }
 }
 
-/// True if the decision had this very date, and a party other than the exporter attested it.
-fn is_first_registration_attested(case: &Case, date: Option<PartialDate>) -> bool {
-    const FACT: &str = Fact::FirstRegistered.name();
-
-    let (Some(decision), Some(date)) = (&case.decision, date) else {
-        return false;
+/// True if the certificate, or before that the decision, had this very date, and a party other
+/// than the exporter attested it.
+fn is_first_registration_attested(
+    case: &Case,
+    certified: Option<&Background>,
+    date: Option<PartialDate>,
+) -> bool {
+    let judged_date = case
+        .vehicle
+        .as_ref()
+        .and_then(|vehicle| vehicle.first_registered);
+    let fact = Fact::FirstRegistered.name();
+    let level = match certified {
+        Some(background) => background.sources.level_of(fact),
+        None => case.decision.as_ref().and_then(|decision| {
+            let is_decided_date = *decision.facts.get(fact)? == date?.to_string();
+            decision
+                .sources()
+                .level_of(fact)
+                .filter(|_| is_decided_date)
+        }),
     };
-    decision
-        .facts
-        .get(FACT)
-        .is_some_and(|decided| *decided == date.to_string())
-        && decision.sources().level_of(FACT) == Some(Level::Attested)
+    date == judged_date && level == Some(Level::Attested)
 }
 
 fn encode_inspection(inspection: InspectionEvidence) -> pb::BuyerInspection {

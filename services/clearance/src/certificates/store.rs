@@ -36,6 +36,7 @@ use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, SavedCertificate
 use crate::certificates::error::CertificateError;
 use crate::domain::cases::Case;
 use crate::domain::cases::current_judgement::CurrentJudgement;
+use crate::domain::cases::sources::Basis;
 use crate::domain::certificates::car::{Arrival, BorderRecord, CarComparison};
 use crate::domain::certificates::caveats::Caveats;
 use crate::domain::certificates::certificate::CertificateState;
@@ -70,6 +71,9 @@ pub(crate) struct IssuedCertificate {
     pub(crate) arrival: Option<Arrival>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) border: BorderRecord,
+    /// What an amended certificate rests on. A first one rests on the decision of its case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) basis: Option<Box<Basis>>,
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -198,6 +202,7 @@ impl IssuedCertificate {
             simulated: _,
             cose: _,
             arrival: _,
+            basis: _,
         } = replaced;
         let still_differs = |field: &&String| {
             amended_record

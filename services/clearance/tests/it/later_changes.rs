@@ -66,7 +66,7 @@ impl TestEnv {
     }
 
     /// Replaces the inspection with another pass, and sends an event.
-    fn replace_inspection(&self) {
+    pub(crate) fn replace_inspection(&self) {
         let mut script = self.mock_peers.lock_script();
         script.inspection.as_mut().unwrap().id = "second".into();
         script.inspection_events.push(VIN.into());

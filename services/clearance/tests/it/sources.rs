@@ -1,11 +1,12 @@
 //! Decisions, certificates and verifications say who stands behind each fact and step.
 
+use sqlx::types::Json;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::sources::{DecidedBy, Recorder};
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_certificate::sources::Level;
 use tongguan_certificate::{Certificate, Compared, Statement};
-use tongguan_storage::Database;
+use tongguan_storage::{Database, execute, on};
 use tongguan_testkit::on_every_database;
 
 use crate::test_env::{CUSTOMS, OFFICER, TestEnv, date, licence_request};
@@ -16,11 +17,49 @@ on_every_database! { tongguan_clearance::migrations();
     certificate_shows_whether_an_authority_recorded_its_licence_and_customs_use,
     question_settled_by_an_officer_records_the_officers_role,
     amended_value_is_no_longer_attested_or_compared,
+    amended_certificate_has_the_mileage_and_the_body_of_todays_report,
+    certificate_that_an_earlier_release_amended_omits_a_changed_mileage,
 }
 
 const BODY: &str = "某某机动车检测有限公司";
 
+const OTHER_BODY: &str = "另一家检测有限公司";
+const ODOMETER: &str = "vehicle.odometer_km";
+
 impl TestEnv {
+    /// Certifies a car with 61,000 km, and amends the certificate a day later, after another body
+    /// has read 78,000 km. Returns the ids of both certificates.
+    async fn amend_after_another_report(&self) -> (String, String) {
+        self.inspect_by_third_party();
+        let (case_id, first_id) = self.certified_case().await;
+
+        self.clock.advance(time::Duration::DAY);
+        {
+            let mut script = self.mock_peers.lock_script();
+            let inspection = script.inspection.as_mut().unwrap();
+            inspection.issuing_body.as_mut().unwrap().name = OTHER_BODY.into();
+            let vehicle = inspection.report.as_mut().unwrap().vehicle.as_mut();
+            vehicle.unwrap().odometer.as_mut().unwrap().value = Some(78_000);
+        }
+        self.replace_inspection();
+        self.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
+        self.decide_as_officer(&case_id, pb::decision::Outcome::Ready)
+            .await
+            .unwrap();
+
+        let amend = pb::AmendCertificateRequest {
+            certificate_id: first_id.clone(),
+            reason: "the first report had the mileage of another car".into(),
+            ..Default::default()
+        };
+        let amended = self
+            .client
+            .clone()
+            .amend_certificate(self.request_as(OFFICER, amend))
+            .await;
+        (first_id, amended.unwrap().into_inner().certificate_id)
+    }
+
     /// From now on, the report is by a body that the exporter invited.
     pub(crate) fn inspect_by_third_party(&self) {
         let mut script = self.mock_peers.lock_script();
@@ -217,5 +256,68 @@ async fn amended_value_is_no_longer_attested_or_compared(db: Database) {
             .unwrap_err()
             .to_string()
             .contains("another certificate")
+    );
+}
+
+/// True if the print shows this mileage, in thousands of kilometres.
+fn prints_mileage(certificate: &pb::Certificate, thousands: u32) -> bool {
+    let text = certificate.html.replace([',', '\u{a0}', ' '], "");
+    text.contains(&format!("{thousands}000km"))
+}
+
+async fn amended_certificate_has_the_mileage_and_the_body_of_todays_report(db: Database) {
+    let env = TestEnv::with_database(db).await;
+
+    let (first_id, amended_id) = env.amend_after_another_report().await;
+
+    let first = env.get_certificate(&first_id).await;
+    let amended = env.get_certificate(&amended_id).await;
+    assert!(prints_mileage(&first, 61));
+    assert!(prints_mileage(&amended, 78) && !prints_mileage(&amended, 61));
+
+    let sources = amended.sources.unwrap();
+    assert_eq!(first.sources.unwrap().attested[0].name, BODY);
+    assert_eq!(sources.attested[0].name, OTHER_BODY);
+    assert!(sources.attested[0].facts.contains(&ODOMETER.to_owned()));
+    assert_eq!(env.verify(&amended.qr_text).await.sources, Some(sources));
+
+    let report_id = env.mock_peers.lock_script().inspection.clone().unwrap().id;
+    let signed = Certificate::from_cose(&amended.cose).unwrap();
+    assert!(
+        signed
+            .record()
+            .evidence
+            .iter()
+            .any(|evidence| evidence.id == report_id)
+    );
+}
+
+async fn certificate_that_an_earlier_release_amended_omits_a_changed_mileage(db: Database) {
+    const READ: &str = "select body from certificates where id = $1";
+    const WRITE: &str = "update certificates set body = $1 where id = $2";
+    let env = TestEnv::with_database(db.clone()).await;
+    let (_, amended_id) = env.amend_after_another_report().await;
+    let id: uuid::Uuid = amended_id.parse().unwrap();
+
+    let mut body: Json<serde_json::Value> = on!(&db, |pool| sqlx::query_scalar(READ)
+        .bind(id)
+        .fetch_one(pool)
+        .await)
+    .unwrap();
+    body.as_object_mut().unwrap().remove("basis").unwrap();
+    execute!(&db, |pool| sqlx::query(WRITE)
+        .bind(&body)
+        .bind(id)
+        .execute(pool))
+    .unwrap();
+
+    let amended = env.get_certificate(&amended_id).await;
+    assert!(!prints_mileage(&amended, 61) && !prints_mileage(&amended, 78));
+    assert!(
+        amended
+            .sources
+            .unwrap()
+            .declared
+            .contains(&ODOMETER.to_owned())
     );
 }

@@ -1,6 +1,7 @@
 //! Derives who stands behind each fact of a decision. The level follows from who wrote the value; nobody sets it.
 
 mod attested;
+mod basis;
 mod certificate;
 mod documented;
 mod headline;
@@ -23,6 +24,7 @@ use super::evidence::{FactMap, GatheredEvidence};
 use super::maintenance_printout::NOT_LOOKED_UP_REASON;
 use super::paper_report::ON_PAPER_REASON;
 use super::reconcile::Reconciliation;
+pub use basis::Basis;
 pub use certificate::{ExportStep, certificate_sources};
 pub use headline::certificate_headline;
 

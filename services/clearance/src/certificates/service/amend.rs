@@ -2,19 +2,18 @@
 
 use time::{Date, OffsetDateTime};
 use tongguan_access::Caller;
-use tongguan_certificate::Certificate;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
-use super::issue::{SigningRequest, parse_compared_field};
+use super::issue::SigningRequest;
 use super::requests::AmendRequest;
 use crate::cases::store::AuditEvent;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::calendar::end_of_day_in_china;
-use crate::domain::cases::case::VehicleSummary;
 use crate::domain::cases::judgement::StaleJudgement;
+use crate::domain::cases::sources::Basis;
 use crate::domain::cases::{Case, Event};
 use crate::domain::certificates::amendment::{AmendingOfficer, amend_case};
 use crate::error::Error;
@@ -105,7 +104,7 @@ impl Certificates {
             &hashed_fields,
         );
 
-        let approval = self.approve_or_suspend(caller, id).await?;
+        let approved = self.approve_with_current_decision(caller, id).await?;
         let old = self.get_certificate(caller, id).await?;
         if let Err(refusal) = old.state.supersede(id) {
             // A repeated request finds the old certificate superseded, and its own answer stored.
@@ -114,13 +113,16 @@ impl Certificates {
         }
         let mut case = self.cases.get_case(caller, old.case).await?;
         case.ensure_allows(Event::Amend)?;
-        let approval = approval.ok_or(StaleJudgement)?;
+        let (approval, current_decision) = approved.ok_or(StaleJudgement)?;
 
         let officer = self.amending_officer(caller);
-        drop_confirmations_of_changed_fields(&mut case, approval.vehicle(), &old)?;
         amend_case(&approval, &mut case, &officer)?;
         correct_licence(&mut case);
+        // Only this copy of the case, from which the certificate is made, gets today's evidence.
         if let Some(decision) = &mut case.decision {
+            if let Some(current) = current_decision {
+                decision.adopt_evidence_of(current);
+            }
             decision.ship_by = decision.ship_by.into_iter().chain(approval.ship_by()).min();
         }
         let expires_at = choose_expiry(&case, old.expires_at, valid_until, context.at)?;
@@ -130,7 +132,7 @@ impl Certificates {
             approval: &approval,
             expires_at,
         };
-        let signed = self
+        let mut signed = self
             .sign_certificates(&[request])
             .await?
             .pop()
@@ -138,6 +140,11 @@ impl Certificates {
             .ok_or_else(|| {
                 tongguan_storage::Error::corrupt("cases.body", "no certificate can be made of it")
             })?;
+        signed.issued.basis = case
+            .decision
+            .as_ref()
+            .map(Basis::from_decision)
+            .map(Box::new);
         let log = self.issuer.log_head().await?;
 
         let change = |stored_case: &mut Case| {
@@ -186,42 +193,6 @@ fn choose_expiry(
     }
     ensure_validity_within_limit(case, replaced_end, requested_day)?;
     Ok(end)
-}
-
-/// Before a certificate is amended, removes from the case's list of independently confirmed fields those whose value has changed,
-/// or that the old certificate did not list.
-fn drop_confirmations_of_changed_fields(
-    case: &mut Case,
-    current: Option<&VehicleSummary>,
-    old: &IssuedCertificate,
-) -> Result<(), Error> {
-    let old = Certificate::from_cose(&old.cose)?;
-    let fact_sources = case
-        .decision
-        .as_mut()
-        .and_then(|decision| decision.fact_sources.as_mut());
-    let (Some(fact_sources), Some(decided_vehicle)) = (fact_sources, &case.vehicle) else {
-        return Ok(());
-    };
-    let current_vehicle = current.unwrap_or(decided_vehicle);
-
-    fact_sources.compared.retain(|field| {
-        let unchanged = match field.as_str() {
-            "brand" => current_vehicle.brand == decided_vehicle.brand,
-            "model" => current_vehicle.model == decided_vehicle.model,
-            "colour" => current_vehicle.colour == decided_vehicle.colour,
-            "engine_number" => current_vehicle.engine_number == decided_vehicle.engine_number,
-            "battery_id" => current_vehicle.battery_id == decided_vehicle.battery_id,
-            "first_registered" => {
-                current_vehicle.first_registered == decided_vehicle.first_registered
-            }
-            _ => true,
-        };
-        unchanged
-            && parse_compared_field(field)
-                .is_some_and(|field| old.record().compared.contains(&field))
-    });
-    Ok(())
 }
 
 /// Fails if the amended certificate cannot last until the requested day or, without one, as long as the certificate that it

@@ -144,7 +144,7 @@ impl Certificates {
     ) -> Result<BorderFacts, Error> {
         let issued = &car.issued;
         let signed = Certificate::from_cose(&issued.cose)?;
-        let background = self.derive_background(&caller.tenant, &car.case, signed.record());
+        let background = self.derive_background(&caller.tenant, &car.case, issued, signed.record());
         let accepts_test = accepts_test(is_test_requested, Some(caller), &caller.tenant);
 
         let mut remarks = car.list_remarks();

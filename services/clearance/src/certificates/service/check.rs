@@ -64,7 +64,7 @@ impl Certificates {
         (car.issued.car, car.issued.border) = (compared.car, compared.border);
 
         let signed = Certificate::from_cose(&car.issued.cose)?;
-        let background = self.derive_background(tenant, &car.case, signed.record());
+        let background = self.derive_background(tenant, &car.case, &car.issued, signed.record());
         let facts = self.gather_border_facts(caller, &car, &comparisons, accepts_test)?;
         let caveats = car.list_caveats();
         let conditions = self

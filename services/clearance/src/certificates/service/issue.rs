@@ -84,6 +84,7 @@ impl Certificates {
                     car: CarComparison::default(),
                     arrival: None,
                     border: BorderRecord::default(),
+                    basis: None,
                 };
                 Some(SignedCertificate {
                     issued,
@@ -269,7 +270,7 @@ fn to_evidence_references(decision: &Decision) -> BTreeSet<record::Evidence> {
     references.into_iter().take(MAX_REFERENCES).collect()
 }
 
-pub(super) fn parse_compared_field(field: &str) -> Option<Compared> {
+fn parse_compared_field(field: &str) -> Option<Compared> {
     Some(match field {
         "owner_name" => Compared::OwnerName,
         "vin" => Compared::Vin,

@@ -1,9 +1,7 @@
 //! Printed certificates: what they contain beside the signed record, such as conditions and a contact.
 
-use serde_json::Value;
 use tongguan_access::Caller;
 use tongguan_certificate::{Certificate, PrintDetails, RussianDetails};
-use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_rpc::run_blocking;
 use tongguan_vocabulary::Tenant;
@@ -85,7 +83,7 @@ impl Certificates {
         exporter_latin_name: String,
     ) -> Result<Vec<u8>, Error> {
         let certificate = Certificate::from_cose(&issued.cose)?;
-        let background = self.derive_background(tenant, case, certificate.record());
+        let background = self.derive_background(tenant, case, issued, certificate.record());
         let mut details = self
             .read_print_details(tenant, issued, Some(case), background.as_ref())
             .await?;
@@ -103,8 +101,6 @@ impl Certificates {
     ) -> Result<PrintDetails<'static>, Error> {
         let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
         let limit = case.and_then(Case::certificate_limit);
-        let odometer =
-            case.and_then(|case| case.decision.as_ref()?.facts.get(Fact::OdometerKm.name()));
 
         let rules = self.read_condition_rules(tenant, issued.case).await?;
 
@@ -125,7 +121,9 @@ impl Certificates {
             conditions: rules.iter().map(to_condition).collect(),
             // Findings are printed also for a caller who may see the certificate without its case.
             findings: self.read_findings(tenant, issued.case).await,
-            odometer_km: odometer.and_then(Value::as_f64).map(|km| km as u64),
+            odometer_km: case
+                .and(background)
+                .and_then(|background| background.odometer_km),
             last_day_set_by: limit.map_or_default(ExpiryLimit::printed_label),
             contact: self.config.contact.clone(),
             verification_page: self.config.verification_page.clone(),

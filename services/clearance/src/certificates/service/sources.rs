@@ -1,7 +1,6 @@
 //! Reads the sources and the headline of a certificate, and signs the sources as a statement.
 //!
-//! None of them is stored with the certificate. The decision of a case does not change once it has a certificate, and use and exit
-//! come later.
+//! The sources of the facts come from the certificate's basis. Use and exit come later, so they are read from the case.
 
 use tongguan_access::Caller;
 use tongguan_border::Reason;
@@ -12,7 +11,7 @@ use tongguan_vocabulary::Tenant;
 use super::Certificates;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::Case;
-use crate::domain::cases::sources;
+use crate::domain::cases::sources::{self, Basis};
 use crate::error::Error;
 
 /// What the issuer knows about a certificate beyond its signed record.
@@ -21,6 +20,7 @@ pub(crate) struct Background {
     pub(crate) headline: Headline,
     pub(crate) sources: Sources,
     pub(crate) exporter_name: String,
+    pub(super) odometer_km: Option<u64>,
     /// True if it is a test certificate only because its issuer was simulated.
     is_test_of_issuer: bool,
 }
@@ -55,7 +55,8 @@ impl Certificates {
         let certificate = Certificate::from_cose(&issued.cose)?;
         let tenant = &caller.tenant;
         let case = self.case_store.find_case(tenant, issued.case).await?;
-        Ok(case.and_then(|case| self.derive_background(tenant, &case, certificate.record())))
+        Ok(case
+            .and_then(|case| self.derive_background(tenant, &case, issued, certificate.record())))
     }
 
     /// The background of a certificate of this case; `None` if the case has no decision.
@@ -63,10 +64,14 @@ impl Certificates {
         &self,
         tenant: &Tenant,
         case: &Case,
+        issued: &IssuedCertificate,
         record: &Record,
     ) -> Option<Background> {
         let in_authority = self.config.authorities.contains(tenant) && !tenant.is_sandbox();
-        let sources = sources::certificate_sources(case, record, in_authority)?;
+        let stored_basis = issued.basis.as_deref().cloned();
+        let basis = stored_basis.or_else(|| Basis::derive(case, record))?;
+        let odometer_km = basis.odometer_km;
+        let sources = sources::certificate_sources(case, record, basis, in_authority)?;
 
         let headline =
             sources::certificate_headline(tenant, case, record, &sources, !self.issuer.simulated);
@@ -76,6 +81,7 @@ impl Certificates {
             is_test_of_issuer: headline.kind == HeadlineKind::Test && !case.is_test(tenant),
             headline,
             sources,
+            odometer_km,
         })
     }
 

@@ -17,12 +17,12 @@ use crate::cases::service::judge::judging::JudgedCase;
 use crate::cases::store::AuditEvent;
 use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
-use crate::domain::cases::Case;
 use crate::domain::cases::calendar::GuardedTime;
 use crate::domain::cases::current_judgement::CurrentJudgement;
 use crate::domain::cases::decision::ChangeAfterDecision;
 use crate::domain::cases::evidence::CarFinding;
 use crate::domain::cases::judgement::Approval;
+use crate::domain::cases::{Case, Decision};
 use crate::domain::certificates::caveats::Caveats;
 use crate::domain::certificates::standing::{self, Standing, StandingInput, find_standing};
 use crate::error::Error;
@@ -271,6 +271,36 @@ impl Certificates {
         caller: &Caller,
         id: Uuid,
     ) -> Result<Option<Approval>, Error> {
+        match self.judge_usable_certificate(caller, id).await? {
+            Some(car) => car.find_approval(),
+            None => Ok(None),
+        }
+    }
+
+    /// Like [`Certificates::approve_or_suspend`], with the decision that the car would get today.
+    /// That is `None` if the evidence is still that of the case's decision.
+    pub(super) async fn approve_with_current_decision(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<Option<(Approval, Option<Decision>)>, Error> {
+        let Some(car) = self.judge_usable_certificate(caller, id).await? else {
+            return Ok(None);
+        };
+
+        let decision = car.judged.as_ref().and_then(|judged| {
+            self.judge
+                .build_current_decision(&caller.tenant, &car.case, judged)
+        });
+        Ok(car.find_approval()?.map(|approval| (approval, decision)))
+    }
+
+    /// Judges the car of a certificate, and stores its standing. `None` if the certificate was not usable.
+    async fn judge_usable_certificate(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<Option<CertifiedCar>, Error> {
         let tenant = &caller.tenant;
         let issued = self.store.find_certificate(tenant, id).await?;
         self.issuer.knowledge.ensure_not_held().await?;
@@ -287,7 +317,7 @@ impl Certificates {
         self.judge_certified_cars(tenant, vec![&mut car], self.clock.now())
             .await?;
         self.store_standing(caller, &car, false).await?;
-        car.find_approval()
+        Ok(Some(car))
     }
 
     /// Stores a first suspension. Then the worker judges the car once more, because the evidence may have changed again.

@@ -306,9 +306,9 @@ impl Verifications {
             return;
         };
 
-        verified.background = self
-            .certificates
-            .derive_background(tenant, &car.case, record);
+        verified.background =
+            self.certificates
+                .derive_background(tenant, &car.case, &car.issued, record);
         verified.caveats = car.list_caveats();
         verified.findings.clone_from(&car.findings);
         verified.remarks = car.list_remarks();

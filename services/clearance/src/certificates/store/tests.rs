@@ -27,5 +27,6 @@ pub(crate) fn issued_certificate() -> IssuedCertificate {
         car: CarComparison::default(),
         arrival: None,
         border: BorderRecord::default(),
+        basis: None,
     }
 }

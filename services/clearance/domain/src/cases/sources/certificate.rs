@@ -1,4 +1,4 @@
-//! The sources of a certificate: those of its decision, and who recorded licence, use and exit.
+//! The sources of a certificate: those of its basis, and who recorded licence, use and exit.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -6,6 +6,7 @@ use tongguan_certificate::Record;
 use tongguan_certificate::sources::{Recorder, Sources};
 use tongguan_facts::Fact;
 
+use super::Basis;
 use crate::cases::case::Case;
 use crate::cases::evidence::FactMap;
 
@@ -43,11 +44,12 @@ impl Case {
     }
 }
 
-/// Says who stands behind a certificate: the sources of its decision's facts, and who recorded licence, use and exit. `None` if
+/// Says who stands behind a certificate: the sources of its basis, and who recorded licence, use and exit. `None` if
 /// the case has no decision. `is_authority_tenant` is true if the case belongs to an authority.
 pub fn certificate_sources(
     case: &Case,
     record: &Record,
+    basis: Basis,
     is_authority_tenant: bool,
 ) -> Option<Sources> {
     let decision = case.decision.as_ref()?;
@@ -65,7 +67,7 @@ pub fn certificate_sources(
 
     // The case's use and exit belong to its current certificate, not to one that was replaced.
     let is_current = case.certificate() == Some(record.id);
-    let mut sources = Sources {
+    Some(Sources {
         licence: record
             .licence_number
             .is_some()
@@ -79,13 +81,8 @@ pub fn certificate_sources(
             .then(|| recorder(ExportStep::CustomsUse)),
         exit: (is_current && case.way_out.exit().is_some()).then(|| recorder(ExportStep::Exit)),
         exit_reported_afterwards: is_current && case.way_out.is_exit_reported_afterwards(),
-        ..decision.sources()
-    };
-
-    for fact in facts_changed_since_decision(&decision.facts, record) {
-        demote_to_declared(&mut sources, fact);
-    }
-    Some(sources)
+        ..basis.sources
+    })
 }
 
 /// The facts for which the certificate states another value than the decision had, for example after an amendment.
@@ -110,23 +107,4 @@ pub(super) fn facts_changed_since_decision(facts: &FactMap, record: &Record) -> 
     .filter(|(name, signed)| facts.get(*name).is_some_and(|decided| decided != signed))
     .map(|(name, _)| name)
     .collect()
-}
-
-/// Moves a fact from the documented or attested ones to those that only the exporter declared.
-fn demote_to_declared(sources: &mut Sources, fact: &str) {
-    sources.documented.retain(|name| name != fact);
-    for attestation in &mut sources.attested {
-        attestation.facts.retain(|name| name != fact);
-    }
-    sources
-        .attested
-        .retain(|attestation| !attestation.facts.is_empty());
-
-    // The list is sorted. If the fact is not in it, the search returns the place to insert it.
-    if let Err(index) = sources
-        .declared
-        .binary_search_by(|name| name.as_str().cmp(fact))
-    {
-        sources.declared.insert(index, fact.to_owned());
-    }
 }

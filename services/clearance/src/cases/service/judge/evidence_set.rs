@@ -47,7 +47,7 @@ impl StepOutput {
 }
 
 /// All evidence gathered for one submission of a case.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct EvidenceSet {
     /// The recorded compliance status of the exporter; set only when a case is re-evaluated.
     pub(crate) compliance: Option<ComplianceStatus>,
@@ -61,7 +61,7 @@ pub(crate) struct EvidenceSet {
 }
 
 /// Parts of an [`EvidenceSet`] as JSON. Several inputs contain the same parts, so each part is serialised only once.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct SerialisedParts {
     outputs: [OnceLock<String>; StepKind::ALL.len()],
     facts: OnceLock<String>,

@@ -187,6 +187,16 @@ impl Judge {
             .await
     }
 
+    /// The decision that the judged evidence would get; `None` if the rules were not asked.
+    pub(crate) fn build_current_decision(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        judged: &JudgedCase,
+    ) -> Option<Decision> {
+        self.build_decision(tenant, case, judged.evidence.as_deref()?.clone())
+    }
+
     /// Describes the evidence that stands against a car which is said to have left on `exit_day`. The rules are not asked, because their
     /// changes up to the certificate's expiry have suspended it, and later ones do not reach back.
     pub(crate) async fn find_objection_to_exported_car(
