@@ -295,13 +295,20 @@ fn read_sources(folder: &Path) -> String {
 fn event_kinds_match_those_that_clearance_and_registry_emit() {
     let kinds = include_str!("../../src/events/domain/kinds.txt");
     let services = [
-        ("clearance", "case.", "AuditEvent"),
-        ("registry", "vehicle.", "Ok((vehicle"),
+        (
+            &["clearance", "clearance/domain"][..],
+            "case.",
+            "AuditEvent",
+        ),
+        (&["registry"], "vehicle.", "Ok((vehicle"),
     ];
 
-    for (service, prefix, marker) in services {
-        let folder = format!("{}/../{service}/src", env!("CARGO_MANIFEST_DIR"));
-        let code = read_sources(Path::new(&folder));
+    for (crates, prefix, marker) in services {
+        let code: String = crates
+            .iter()
+            .map(|name| format!("{}/../{name}/src", env!("CARGO_MANIFEST_DIR")))
+            .map(|folder| read_sources(Path::new(&folder)))
+            .collect();
         let written = code.split(marker).filter_map(|rest| {
             let rest = rest
                 .trim_start_matches("::new")
@@ -313,7 +320,7 @@ fn event_kinds_match_those_that_clearance_and_registry_emit() {
             literal.split('"').next()
         });
         let written: BTreeSet<&str> = written.collect();
-        assert!(!written.is_empty(), "nothing is found in {folder}");
+        assert!(!written.is_empty(), "nothing is found in {crates:?}");
 
         for kind in written {
             let kind = format!("{prefix}{}|", kind.to_lowercase());
