@@ -135,6 +135,7 @@ async fn malformed_request_is_a_client_error_on_every_method() {
     let peer_grant = peer_grant
         .scope("registry.peer")
         .scope("clearance.peer")
+        .scope("maintenance.peer")
         .scope("destinations.peer");
     let peer_token = format!("Bearer {}", started.suite.access.mint_token(&peer_grant));
 

@@ -231,7 +231,7 @@ async fn sample_is_a_test_certificate_that_stops_its_car_unless_the_caller_accep
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn conditions_stand_in_the_words_of_their_rules_on_paper_and_at_the_border() {
+async fn every_reader_gets_the_four_demands_and_the_conditions() {
     let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
     let verification = platform.verify(EXPORTER, "SIDE_EXPORT").await;
     let condition = text(&verification["conditions"][0]["en"]);
@@ -244,6 +244,23 @@ async fn conditions_stand_in_the_words_of_their_rules_on_paper_and_at_the_border
         assert!(view.contains(&squeeze(&opening)), "{opening}: {view}");
     }
     assert!(views.pdf.contains("СБКТС"), "{}", views.pdf);
+    for words in [
+        "It passed WM/T 8-2022 on 2026-02-10",
+        "it has measured values and photographs",
+        "5 visits to workshops",
+        "It meets the rules of Kazakhstan",
+        "from first registration to licence application, and 52,340 km",
+    ] {
+        views.assert_all_say(words);
+    }
+
+    let demands = &verification["demands"];
+    let car_path = format!("/v1/cars/{}", platform.case_id);
+    assert_eq!(&platform.get(EXPORTER, &car_path).await["demands"], demands);
+    let batch_id = platform.case().await["batchId"].take();
+    let application_path = format!("/v1/licenceBatches/{}/application", text(&batch_id));
+    let application = platform.get(AUTHORITY, &application_path).await;
+    assert_eq!(&application["cars"][0]["demands"], demands);
     platform.stop().await;
 }
 
@@ -416,7 +433,8 @@ async fn unsigned_report_of_an_authoritys_body_is_not_ascribed_to_the_exporter()
     let views = Views::read(&platform, "export").await;
 
     views.assert_none_says("admitted by the exporter");
-    views.assert_all_say("or the body did not sign");
+    views.assert_all_say("an authority admitted the body");
+    views.assert_all_say("the report was sent without the body's signature");
     platform.stop().await;
 }
 

@@ -12,6 +12,7 @@ use tongguan_testkit::provider::{MockAdapter, Reply, TOKEN};
 
 use crate::browser::Session;
 use crate::dossiers::TempFolder;
+use crate::platform::list_findings;
 use crate::test_server::TestServer;
 
 const VIN: &str = "LSVTGD014N0000001";
@@ -101,16 +102,23 @@ async fn wait_for_decision(server: &TestServer, case_id: &str) -> Case {
     }
 }
 
-async fn check_listing(server: &TestServer) -> Value {
-    let consent =
-        json!({"id": "c1", "basis": "BASIS_OWNER", "given": {"year": 2026, "month": 3, "day": 1}});
+async fn post(server: &TestServer, actor: Actor, path: &str, body: Value) -> Value {
     let response = reqwest::Client::new()
-        .post(format!("{}/v1/readiness:check", server.address))
-        .bearer_auth(server.token(Actor::Exporter))
+        .post(format!("{}{path}", server.address))
+        .bearer_auth(server.token(actor))
         .header("grpc-timeout", "30S")
-        .json(&json!({"listing": {"vin": VIN, "consent": consent}, "markets": ["KZ"]}))
+        .json(&body)
         .send();
     response.await.unwrap().json().await.unwrap()
+}
+
+fn owners_consent() -> Value {
+    json!({"id": "c1", "basis": "BASIS_OWNER", "given": {"year": 2026, "month": 3, "day": 1}})
+}
+
+async fn check_listing(server: &TestServer) -> Value {
+    let request = json!({"listing": {"vin": VIN, "consent": owners_consent()}, "markets": ["KZ"]});
+    post(server, Actor::Exporter, "/v1/readiness:check", request).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -195,25 +203,73 @@ async fn mileages_of_a_report_reach_the_check_of_the_odometer() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn certificate_names_the_provider_that_had_no_record() {
+async fn certificate_names_its_provider_and_is_suspended_when_a_later_lookup_finds_a_flood() {
     let folder = TempFolder::fresh();
     let adapter = MockAdapter::start(Reply::Result(OrderResult::None(NoRecords {}))).await;
     let server = start_server(&folder, &adapter).await;
-
     let certificate = server.certify(&sample_car()).await;
-    let verified = reqwest::Client::new()
-        .post(format!("{}/v1/certificates:verify", server.address))
-        .bearer_auth(server.token(Actor::CustomsOfficer))
-        .json(&json!({"qrText": certificate.qr_text}))
-        .send();
-    let verified = verified.await.unwrap().text().await.unwrap();
+    let verify = async || {
+        let request = json!({"qrText": certificate.qr_text});
+        post(
+            &server,
+            Actor::CustomsOfficer,
+            "/v1/certificates:verify",
+            request,
+        )
+        .await
+    };
 
+    let verified = verify().await.to_string();
     assert!(
         verified.contains("Acme <Reports> (commercial provider)"),
         "{verified}"
     );
     assert!(!verified.contains("national"), "{verified}");
+
+    // Two days later the first report is old enough to be bought again, but no judgement buys it.
+    server.clock.advance(time::Duration::days(2));
+    adapter.set_reply(Reply::found(Report {
+        damage: vec![Damage::Flood.into()],
+        ..report_with_mileages(&[9_000, 19_000])
+    }));
+    assert_eq!(verify().await["verdict"], "VERDICT_VALID");
     assert_eq!(adapter.orders().len(), 1);
+
+    let watch = server.request_as(Actor::Auditor, WatchCasesRequest::default());
+    let mut events = server
+        .clearance()
+        .watch_cases(watch)
+        .await
+        .unwrap()
+        .into_inner();
+    let lookup = json!({"vin": VIN, "consent": owners_consent(), "purpose": "PURPOSE_SALE", "wait": "20s", "maxAge": "0s"});
+    post(
+        &server,
+        Actor::Exporter,
+        "/v1/maintenance/histories:lookup",
+        lookup,
+    )
+    .await;
+    let suspension =
+        async { while events.message().await.unwrap().unwrap().kind != "CERTIFICATE_SUSPENDED" {} };
+    tokio::time::timeout(std::time::Duration::from_mins(1), suspension)
+        .await
+        .unwrap();
+
+    let verified = verify().await;
+    assert_eq!(verified["decision"]["signal"], "SIGNAL_STOP");
+    assert_eq!(list_findings(&verified), ["FLOOD REPAIR_RECORDS"]);
+    let token = server.token_of(Actor::Exporter, &sample_car().exporter.code);
+    let car = reqwest::Client::new()
+        .get(format!(
+            "{}/v1/cars/{}",
+            server.address, certificate.certificate.case_id
+        ))
+        .bearer_auth(token)
+        .send();
+    let car: Value = car.await.unwrap().json().await.unwrap();
+    assert_eq!(list_findings(&car), ["FLOOD REPAIR_RECORDS"]);
+    assert_eq!(adapter.orders().len(), 2);
     server.stop().await;
     folder.remove();
 }

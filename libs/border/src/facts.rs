@@ -232,6 +232,8 @@ impl BorderFacts {
                     Reason::RecordsUnread,
                     Reason::DataLost,
                     Reason::DifferenceAccepted,
+                    Reason::NearlyNew,
+                    Reason::RecordsNotLookedUp,
                 ]
                 .contains(reason)
             }));

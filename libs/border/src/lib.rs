@@ -7,6 +7,7 @@
 mod decide;
 mod decision;
 pub mod declaration;
+pub mod demands;
 mod facts;
 pub mod headline;
 mod reason;

@@ -9,6 +9,7 @@ use tongguan_language::headline::HeadlineKind;
 use tongguan_language::{message, text};
 
 use crate::certificate::Certificate;
+use crate::demands::Level;
 use crate::error::{Error, Result, Violation};
 use crate::print_content::{self, PrintedHeadline, bilingual};
 use crate::print_details::{Photograph, PrintDetails};
@@ -79,7 +80,7 @@ impl Certificate {
              {headline}{findings}<p class=\"notice\">{notice}</p>\n<section class=\"top\">\
              <div class=\"left\">{is_genuine}{second}{is_this_car}{photograph}{car}</div><figure class=\"qr\">{code}\
              <figcaption>{scan}</figcaption></figure></section>\n{who}{papers}{sources}\
-             {found}{decision}{what_now}<p class=\"notice\">{action}</p>{conditions}\n<section class=\"words\">",
+             {found}{decision}{demands}{what_now}<p class=\"notice\">{action}</p>{conditions}\n<section class=\"words\">",
             vin = escape_html(record.vehicle.vin.as_str()),
             text = escape_html(&qr_text),
             number = bilingual(English, message!("certificate-number")),
@@ -97,6 +98,7 @@ impl Certificate {
                 "band",
                 &print_content::decision_fields(English, record, details)
             ),
+            demands = render_demands(&print_content::demand_rows(English, details)),
             sources = render_sources(&print_content::source_rows(details)),
             conditions = render_conditions(&print_content::condition_lines(record, details)),
             car = render_fields("car", &print_content::car_fields(English, record, details)),
@@ -168,6 +170,35 @@ fn write_record_fields(
 
     page.push_str("</section>");
     Ok(())
+}
+
+/// Renders how the car met the four demands; empty if there are no rows.
+fn render_demands(rows: &[print_content::DemandRow]) -> String {
+    if rows.is_empty() {
+        return String::new();
+    }
+
+    let heading = escape_html(&print_content::demands_heading(English));
+    let mut table = format!("<section class=\"demands\"><h2>{heading}</h2><dl>");
+    for row in rows {
+        let level = match row.level {
+            Level::Attested => "attested",
+            Level::ExportersWord => "own",
+            Level::NotChecked => "unchecked",
+            Level::NotMet => "unmet",
+        };
+        let notable = if row.is_notable { " notable" } else { "" };
+        // Writing to a String cannot fail.
+        let _ = write!(
+            table,
+            "<div class=\"{level}{notable}\"><dt>{}<b>{}</b></dt><dd>{}</dd></div>",
+            escape_html(&row.label),
+            escape_html(&row.level_label),
+            escape_html(&row.text)
+        );
+    }
+    table.push_str("</dl></section>");
+    table
 }
 
 /// Renders the section that says who stands behind the facts; empty if there are no rows.

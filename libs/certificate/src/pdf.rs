@@ -59,6 +59,9 @@ fn draw_pages(
     if details.lead_language() != Language::English {
         page.draw_warnings(&print_content::caution_lines(Language::English, details));
     }
+    if details.demands.is_some() {
+        draw_conditions(&mut page, record, details);
+    }
     draw_sources_and_summaries(&mut page, record, details);
     page.finish()
 }
@@ -91,21 +94,31 @@ fn draw_first_page(page: &mut PageWriter<'_>, record: &Record, details: &PrintDe
         &print_content::car_fields(lead, record, details),
     );
 
+    page.draw_demands(
+        &print_content::demands_heading(lead),
+        &print_content::demand_rows(lead, details),
+    );
+
     page.draw_question(message!("certificate-question-who"));
     page.draw_field_row(&print_content::issuance_fields(record, details));
 
     page.draw_question(message!("certificate-question-action"));
     page.draw_paragraph(&print_content::action_line(lead, record, details));
-    let conditions = print_content::condition_lines(record, details);
-    if !conditions.is_empty() {
-        page.draw_conditions(
-            &bilingual(lead, message!("certificate-conditions-heading")),
-            &conditions,
-        );
+    // The demands name the conditions, whose wording then follows on the next page.
+    if details.demands.is_none() {
+        draw_conditions(page, record, details);
     }
 
     if print_content::has_unsigned_data(details) {
         page.draw_paragraph(&bilingual(lead, message!("certificate-unsigned-footnote")));
+    }
+}
+
+fn draw_conditions(page: &mut PageWriter<'_>, record: &Record, details: &PrintDetails<'_>) {
+    let conditions = print_content::condition_lines(record, details);
+    if !conditions.is_empty() {
+        let heading = message!("certificate-conditions-heading");
+        page.draw_conditions(&bilingual(details.lead_language(), heading), &conditions);
     }
 }
 

@@ -14,6 +14,7 @@ use tongguan_vocabulary::day_in_china;
 
 use crate::car::make_in_two_scripts;
 use crate::car::names::find_russian_colour;
+use crate::demands;
 use crate::print_details::{PrintDetails, last_day_to_leave_china};
 use crate::record::{Outcome, Record};
 use crate::sources::Level;
@@ -230,6 +231,37 @@ pub(crate) fn summary_warning(details: &PrintDetails<'_>, language: Language) ->
     format!("{caution} {sources}").trim_end().to_owned()
 }
 
+/// One of the four demands in the lead language and in Chinese.
+pub(crate) struct DemandRow {
+    pub(crate) level: demands::Level,
+    pub(crate) is_notable: bool,
+    pub(crate) label: String,
+    pub(crate) level_label: String,
+    pub(crate) text: String,
+}
+
+/// The heading of the four demands. The star refers to the footnote on unsigned data.
+pub(crate) fn demands_heading(lead: Language) -> String {
+    bilingual(lead, message!("demand-heading")) + "*"
+}
+
+/// The four demands; none if the issuer printed none.
+pub(crate) fn demand_rows(lead: Language, details: &PrintDetails<'_>) -> Vec<DemandRow> {
+    let Some(demands) = &details.demands else {
+        return Vec::new();
+    };
+
+    std::iter::zip(demands.lines_in(lead), demands.lines_in(Chinese))
+        .map(|(line, chinese)| DemandRow {
+            level: line.level,
+            is_notable: line.is_notable,
+            label: join_languages(line.kind.label(lead), line.kind.label(Chinese)),
+            level_label: join_languages(line.level.label(lead), line.level.label(Chinese)),
+            text: format!("{} {}", line.text, chinese.text),
+        })
+        .collect()
+}
+
 /// A line of the sources in English and Chinese.
 pub(crate) struct SourceRow {
     /// True if the line rests on the exporter alone.
@@ -242,6 +274,11 @@ pub(crate) struct SourceRow {
 pub(crate) fn source_rows(details: &PrintDetails<'_>) -> Vec<SourceRow> {
     let Some(sources) = &details.sources else {
         return Vec::new();
+    };
+
+    let sources = match details.demands {
+        Some(_) => sources.clone().without_markers(),
+        None => sources.clone(),
     };
 
     std::iter::zip(sources.lines_in(English), sources.lines_in(Chinese))
@@ -390,6 +427,7 @@ pub(crate) fn has_unsigned_data(details: &PrintDetails<'_>) -> bool {
         || !details.conditions.is_empty()
         || details.headline.is_some()
         || details.sources.is_some()
+        || details.demands.is_some()
         || !details.findings.is_empty()
         || details.odometer_km.is_some()
         || !details.last_day_set_by.0.is_empty()
@@ -431,7 +469,7 @@ static COUNTRIES: LazyLock<HashMap<String, Vec<String>>> = LazyLock::new(|| {
 });
 
 /// A country's name in a language of the summary; its code if the name is missing.
-fn country_name(code: &str, language: Language) -> &str {
+pub(crate) fn country_name(code: &str, language: Language) -> &str {
     SUMMARY_LANGUAGES
         .iter()
         .position(|candidate| *candidate == language)

@@ -7,6 +7,7 @@ use tongguan_vocabulary::day_in_china;
 use tongguan_vocabulary::evidence::CarFinding;
 use uuid::Uuid;
 
+use crate::demands::Demands;
 use crate::record::Record;
 use crate::sources::Sources;
 
@@ -29,6 +30,8 @@ pub struct PrintDetails<'a> {
     pub headline: Option<Headline>,
     /// Who stands behind the facts of the decision.
     pub sources: Option<Sources>,
+    /// How the car met the four demands.
+    pub demands: Option<Demands>,
     /// The findings about the car on the day of printing.
     pub findings: Vec<CarFinding>,
     /// The registered name of the exporter, of whom the record has only the code.

@@ -9,6 +9,7 @@ mod statement;
 use serde::{Deserialize, Serialize};
 
 pub use description::Line;
+pub(crate) use description::name_main_facts;
 pub use statement::Statement;
 
 /// Stands among the declared facts, in place of the facts of the repair records, if nobody looked the records up.
@@ -64,6 +65,14 @@ pub struct Sources {
 }
 
 impl Sources {
+    /// The sources without the two markers, for a page whose statement of the demands says the same.
+    #[must_use]
+    pub fn without_markers(mut self) -> Self {
+        self.declared
+            .retain(|fact| ![RECORDS_NOT_LOOKED_UP, REPORT_ON_PAPER].contains(&fact.as_str()));
+        self
+    }
+
     /// The level of a fact; `None` if the decision did not have the fact.
     pub fn level_of(&self, fact: &str) -> Option<Level> {
         let contains = |facts: &[String]| facts.iter().any(|name| name == fact);

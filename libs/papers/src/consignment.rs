@@ -49,7 +49,7 @@ pub struct Car {
     pub conflicts: Vec<Conflict>,
     /// The names of the values that come from a sales title, not from the registration certificate.
     pub guessed: Vec<&'static str>,
-    /// The values with the terms under which the licence was granted; `None` unless a term was edited since.
+    /// The values under which the licence was granted; `None` if they are `values`.
     pub licensed_values: Option<Values>,
     /// The terms that were changed after the licence: the name of each value, and the warning for the papers that print it.
     pub changes_after_licence: Vec<(String, Text)>,

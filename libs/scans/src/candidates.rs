@@ -31,6 +31,9 @@ const REGISTRATION_LABELS: [&str; 3] = ["登记", "注册", "regist"];
 pub(crate) struct Candidates {
     pub(crate) vins: BTreeSet<Vin>,
     pub(crate) dates: BTreeSet<Date>,
+    /// Those of `dates` that stand beside the label of a registration.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) registration_dates: BTreeSet<Date>,
     pub(crate) kilometres: BTreeSet<u32>,
 }
 
@@ -41,9 +44,11 @@ impl Candidates {
         characters.dedup_by(|next, previous| *next == ' ' && *previous == ' ');
         let text = String::from_iter(characters);
 
+        let (dates, registration_dates) = find_dates(&text);
         Self {
             vins: find_vins(&text).take(MAX_CANDIDATES).collect(),
-            dates: find_dates(&text),
+            dates,
+            registration_dates,
             kilometres: find_kilometres(&text).take(MAX_CANDIDATES).collect(),
         }
     }
@@ -132,8 +137,9 @@ fn compile(pattern: &str) -> Regex {
     Regex::new(pattern).expect("a valid pattern")
 }
 
-/// All dates but those that are labelled only as the day of manufacture.
-fn find_dates(text: &str) -> BTreeSet<Date> {
+/// All dates but those that are labelled only as the day of manufacture, and those among them that are
+/// labelled as a registration.
+fn find_dates(text: &str) -> (BTreeSet<Date>, BTreeSet<Date>) {
     const LABEL_CHARS: usize = 20;
     static DATE: LazyLock<Regex> = LazyLock::new(|| {
         compile(
@@ -180,7 +186,7 @@ fn find_dates(text: &str) -> BTreeSet<Date> {
                 .copied(),
         );
     }
-    &(&dates - &manufactured) | &registered
+    (&(&dates - &manufactured) | &registered, registered)
 }
 
 fn parse_date(found: &Captures) -> Option<Date> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
+use time::Date;
 use tongguan_vocabulary::{PartialDate, Vin};
 
 use crate::candidates::{Candidates, fold_look_alike};
@@ -34,6 +35,8 @@ pub struct Place {
     pub page: u32,
     /// True if it was not recognised in the picture of any page.
     pub is_embedded_only: bool,
+    /// True for a date that does not stand beside the label of a registration.
+    pub is_without_label: bool,
 }
 
 impl Reading {
@@ -52,14 +55,17 @@ impl Reading {
         })
     }
 
-    /// Finds a day, or a day within the month or year if no more is known.
-    pub fn find_date(&self, date: PartialDate) -> Option<Place> {
-        self.find(|candidates| {
-            candidates
-                .dates
-                .range(date.first()..=date.last())
-                .next()
-                .is_some()
+    /// Finds the day of a registration, or a day within the month or year if no more is known.
+    pub fn find_registration_date(&self, date: PartialDate) -> Option<Place> {
+        let has_date =
+            |dates: &BTreeSet<Date>| dates.range(date.first()..=date.last()).next().is_some();
+
+        let labelled = self.find(|candidates| has_date(&candidates.registration_dates));
+        labelled.or_else(|| {
+            Some(Place {
+                is_without_label: true,
+                ..self.find(|candidates| has_date(&candidates.dates))?
+            })
         })
     }
 
@@ -133,6 +139,7 @@ impl Reading {
         Some(Place {
             page: page.number,
             is_embedded_only: visible.is_none(),
+            is_without_label: false,
         })
     }
 }
@@ -208,6 +215,17 @@ mod tests {
             read(&format!("{next}, {own}"), "").list_vins_in_place_of(own, &[next]),
             [].into()
         );
+    }
+
+    #[test]
+    fn date_is_a_registration_only_beside_its_label() {
+        // Recognition has lost the label of the day of manufacture.
+        let reading = read("3.登记日期 2024-03-15\n32. #4 2023-11-02", "");
+        let find = |day: &str| reading.find_registration_date(day.parse().unwrap());
+
+        assert!(!find("2024-03-15").unwrap().is_without_label);
+        assert!(find("2023-11-02").unwrap().is_without_label);
+        assert_eq!(find("2023-11-03"), None);
     }
 
     #[test]

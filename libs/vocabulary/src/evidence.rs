@@ -28,8 +28,8 @@ use crate::{Mileage, Odometer, PartialDate};
 
 pub use authorship::{Author, Correction};
 pub use codes::{
-    body_type_from_code, colour_from_code, inspection_standard_id, prohibition_name_by_number,
-    vehicle_use_from_code,
+    body_type_from_code, colour_from_code, inspection_standard_id, inspection_standard_name,
+    prohibition_name_by_number, vehicle_use_from_code,
 };
 pub use contradicted::{is_different_part_number, normalise_identifier};
 pub use damage::{DAMAGE_FACT, merge_damage};
@@ -43,7 +43,9 @@ pub use finding::{
     CarFinding, DAMAGE_FOUND, FindingKind, FindingSource, identity_item_of_field,
     summarise_findings,
 };
-pub use inspection::{AdmittedBy, AttestedRegistration, Inspection, IssuingBody, inspection_facts};
+pub use inspection::{
+    AdmittedBy, AttestedRegistration, Inspection, IssuingBody, ReportForm, inspection_facts,
+};
 pub use inspection_history::{InspectionHistory, OtherReports};
 pub use list_doubt::ListDoubt;
 pub use maintenance::{Maintenance, maintenance_facts};
@@ -153,4 +155,7 @@ pub struct GatheredEvidence {
     pub other_reports: OtherReports,
     /// The maintenance history, if it was requested.
     pub maintenance: Option<Maintenance>,
+    /// The content ids of all answers that the maintenance service has stored for the car.
+    #[serde(skip)]
+    pub stored_answers: Vec<String>,
 }

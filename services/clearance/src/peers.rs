@@ -3,7 +3,7 @@
 mod export_bans;
 mod level_facts;
 mod mandates;
-mod requests;
+mod repair_records;
 mod responses;
 mod rule_texts;
 mod silent;
@@ -17,7 +17,6 @@ use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
-use tongguan_api::maintenance::v1::maintenance_lookup_client::MaintenanceLookupClient;
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_cars::evidence;
@@ -25,18 +24,17 @@ use tongguan_rpc::{Channel, PeerError, wire};
 use tongguan_vocabulary::{CN_EXPORT, Tenant, Vin};
 use tonic::{Code, Request, Status};
 
+pub(crate) use repair_records::CarToLookUp;
 pub(crate) use silent::SilentPeers;
 use silent::call_unless_silent;
 pub(crate) use trade::ChargeEstimate;
 pub(crate) use watch::{ActiveRulePack, PeerEvent};
 
 use crate::config::Config;
-use crate::domain::cases::car_history::CarHistory;
+use crate::domain::cases::Case;
 use crate::domain::cases::evidence::{
-    FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
-    RulesEvaluation, VehicleEvidence,
+    FactMap, InspectionHistory, MarketVerdict, RulesEvaluation, VehicleEvidence,
 };
-use crate::domain::cases::{Case, maintenance_printout};
 use crate::manufacturers::Manufacturers;
 
 /// Largest response about many vehicles, bytes.
@@ -63,6 +61,7 @@ pub(crate) struct PeerClients {
     timeout: Duration,
     maintenance_wait: Duration,
     manufacturers: Manufacturers,
+    condition_texts: rule_texts::ConditionTexts,
 }
 
 impl PeerClients {
@@ -84,6 +83,7 @@ impl PeerClients {
             timeout: Duration::from_millis(config.peer_timeout_ms),
             maintenance_wait: Duration::from_millis(config.maintenance_wait_ms.into()),
             manufacturers,
+            condition_texts: rule_texts::ConditionTexts::new(rule_texts::MAX_CACHED_CONDITIONS),
         }
     }
 
@@ -171,52 +171,6 @@ impl PeerClients {
                     Some(_) => Err(PeerError::Unavailable { peer }),
                 });
         collect_one_result_per_vin(peer, vins, results)
-    }
-
-    /// Looks up a car's repair records in the maintenance service, and sends the known odometer readings for comparison. A
-    /// rejected request counts as an answer without records.
-    pub(crate) async fn look_up_maintenance(
-        &self,
-        tenant: &Tenant,
-        case: &Case,
-        gathered: &GatheredEvidence,
-        car_history: &CarHistory,
-    ) -> Result<MaintenanceEvidence, PeerError> {
-        let settled = car_history.find_settled_readings(case, gathered);
-        let request =
-            requests::build_history_request(case, gathered, &settled, self.maintenance_wait);
-        let mut client = MaintenanceLookupClient::new(self.peers.maintenance.clone());
-
-        match client
-            .lookup_history(self.build_request(
-                tenant,
-                request,
-                self.timeout + self.maintenance_wait,
-            ))
-            .await
-        {
-            Ok(response) => {
-                let history = response.into_inner();
-                let has_source = evidence::has_configured_source(&history);
-                let ignored = car_history.find_readings_settled_by_authority(case, gathered);
-                let mut records =
-                    evidence::convert_history_without(history, |reading| ignored.covers(reading));
-                maintenance_printout::add_finding_if_records_unavailable(
-                    &mut records,
-                    case,
-                    has_source,
-                );
-                Ok(records)
-            }
-            // A rejected request counts as an answer without data, because a retry would be rejected too.
-            Err(status) if status.code() == Code::InvalidArgument => {
-                Ok(MaintenanceEvidence::unanswered("bad_input"))
-            }
-            Err(status) if status.code() == Code::FailedPrecondition => {
-                Ok(MaintenanceEvidence::unanswered("not_authorised"))
-            }
-            Err(status) => Err(PeerError::from_status("maintenance", &status)),
-        }
     }
 
     /// Evaluates the facts with the rule packs of China and the destination. The verdicts have codes, but no texts.

@@ -5,6 +5,7 @@
 
 mod choices;
 mod countries;
+mod demands;
 mod findings;
 mod labels;
 mod list_notes;

@@ -78,6 +78,8 @@ pub(crate) struct FetchRequest {
     /// Greatest accepted age of an answer; replaces the configured fresh period.
     pub(crate) max_age: Option<time::Duration>,
     pub(crate) wait: Duration,
+    /// True if clearance asks. It needs no event for a vehicle's first answer, which it judges at once.
+    pub(crate) is_from_clearance: bool,
 }
 
 impl SourceFetcher {
@@ -372,7 +374,7 @@ impl SourceFetcher {
         }
     }
 
-    fn attach_freshness(
+    pub(crate) fn attach_freshness(
         &self,
         answer: Arc<SourceResponse>,
         refresh: Option<Arc<SourceResponse>>,
@@ -581,15 +583,22 @@ impl SourceFetcher {
         } else {
             stored
         };
-        match stored {
-            Ok((Some(previous), _)) => answer.changes = accumulate_changes(&previous, &answer),
-            Ok((None, _)) => {}
-            Err(error) => tracing::warn!(%error, "the previous answer could not be read"),
-        }
+        let is_news = match stored {
+            Ok((Some(previous), _)) => {
+                answer.changes = accumulate_changes(&previous, &answer);
+                answer.content_id() != previous.content_id()
+            }
+            Ok((None, _)) => !request.is_from_clearance,
+            Err(error) => {
+                tracing::warn!(%error, "the previous answer could not be read");
+                true
+            }
+        };
+        let is_announced = is_news && answer.has_content();
 
         let answer = Arc::new(answer);
         match self
-            .encrypt_and_store(request, &answer, &fetched.raw, purge_number)
+            .encrypt_and_store(request, &answer, &fetched.raw, purge_number, is_announced)
             .await
         {
             Ok(true) => {}
@@ -615,6 +624,7 @@ impl SourceFetcher {
         answer: &Arc<SourceResponse>,
         raw: &[u8],
         purge_number: i64,
+        is_announced: bool,
     ) -> Result<bool, storage::Error> {
         let (record, raw) = Store::encode_answer(answer, raw)?;
         let sealed = self
@@ -628,6 +638,7 @@ impl SourceFetcher {
                 answer,
                 (record, sealed),
                 purge_number,
+                is_announced,
             )
             .await
     }

@@ -29,14 +29,18 @@ pub use upstream::login::{Login, try_login};
 pub use upstream::provinces::describe_profile;
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use tongguan_access::Access;
 use tongguan_api::maintenance::v1::maintenance_lookup_server::MaintenanceLookupServer;
 use tongguan_rpc::{ServiceStartup, Tasks, local};
-use tongguan_storage::{Database, Migrations};
+use tongguan_storage::{Database, Migrations, StreamWatch};
 use tongguan_vocabulary::ClockAndIds;
 
 use self::service::Service;
+
+/// How often the service looks for new answers, for all their followers together.
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Database migrations of this service.
 pub fn migrations() -> Migrations {
@@ -52,6 +56,13 @@ pub fn serve<'a>(
     tasks: &'a Tasks,
 ) -> ServiceStartup<'a, Error> {
     Box::pin(async move {
+        let answer_watch = StreamWatch::new(&database, store::ANSWER_STREAM);
+        let stopping = tasks.stopping().cancelled_owned();
+        tasks.spawn(
+            "maintenance watches",
+            answer_watch.clone().serve(POLL_INTERVAL, stopping),
+        );
+
         let store = store::Store::start(database, tasks);
         if config.needs_key_rotation() {
             let sealer = encryption::build_encryptor(&config)?;
@@ -67,8 +78,12 @@ pub fn serve<'a>(
         let service = Arc::new(Service::new(config, store, clock_and_ids, tasks.clone())?);
         worker::spawn_lookup_worker(service.clone(), owner, access.clone(), tasks);
 
-        let server = MaintenanceLookupServer::new(rpc::GrpcHandlers { service })
-            .max_decoding_message_size(256 * 1024);
+        let handlers = rpc::GrpcHandlers {
+            service,
+            answer_watch,
+            tasks: tasks.clone(),
+        };
+        let server = MaintenanceLookupServer::new(handlers).max_decoding_message_size(256 * 1024);
         Ok(local(access.guard(server), tasks))
     })
 }

@@ -2,10 +2,16 @@
 
 use std::sync::Arc;
 
+use futures::stream::BoxStream;
 use tongguan_access::caller;
 use tongguan_api::common::v1::Operation;
 use tongguan_api::maintenance::v1 as pb;
 use tongguan_api::maintenance::v1::maintenance_lookup_server::MaintenanceLookup;
+use tongguan_cars::DATA_LOST_HEADER;
+use tongguan_rpc::{Tasks, Violations};
+use tongguan_storage::StreamWatch;
+use tongguan_vocabulary::StreamCursor;
+use tonic::metadata::MetadataValue;
 use tonic::{Request, Response, Status};
 
 use crate::service::Service;
@@ -13,6 +19,9 @@ use crate::wire;
 
 pub(crate) struct GrpcHandlers {
     pub(crate) service: Arc<Service>,
+    /// Wakes the followers of answers.
+    pub(crate) answer_watch: StreamWatch,
+    pub(crate) tasks: Tasks,
 }
 
 #[tonic::async_trait]
@@ -125,5 +134,72 @@ impl MaintenanceLookup for GrpcHandlers {
             answers: purged.answers,
             lookups: purged.lookups,
         }))
+    }
+
+    async fn batch_find_answers(
+        &self,
+        request: Request<pb::BatchFindAnswersRequest>,
+    ) -> Result<Response<pb::BatchFindAnswersResponse>, Status> {
+        let caller = caller(&request)?;
+        let vins = wire::decode_vins(request.get_ref())?;
+
+        let found = self.service.find_content_ids(&caller, &vins).await?;
+        let results = found
+            .into_iter()
+            .map(|content_ids| pb::StoredAnswers { content_ids })
+            .collect();
+        Ok(Response::new(pb::BatchFindAnswersResponse { results }))
+    }
+
+    async fn read_stored_histories(
+        &self,
+        request: Request<pb::ReadStoredHistoriesRequest>,
+    ) -> Result<Response<pb::ReadStoredHistoriesResponse>, Status> {
+        let caller = caller(&request)?;
+        let request = request.into_inner();
+        let lookup = wire::decode_inner_lookup(request.lookup, Violations::default())?;
+
+        let stored = self
+            .service
+            .read_stored_histories(&caller, &lookup, &request.known_content_ids)
+            .await?;
+        let histories = stored
+            .into_iter()
+            .map(wire::history::encode_history)
+            .collect();
+        Ok(Response::new(pb::ReadStoredHistoriesResponse { histories }))
+    }
+
+    type WatchAnswersStream = BoxStream<'static, Result<pb::AnswerEvent, Status>>;
+
+    async fn watch_answers(
+        &self,
+        request: Request<pb::WatchAnswersRequest>,
+    ) -> Result<Response<Self::WatchAnswersStream>, Status> {
+        let caller = caller(&request)?;
+        let cursor = StreamCursor {
+            token: request.into_inner().resume_token,
+            ..StreamCursor::default()
+        };
+        // Refuses an invalid token before the stream begins.
+        self.service.read_answer_events(&caller, &cursor).await?;
+
+        let wakeups = self.answer_watch.subscribe(&caller.tenant);
+        let service = self.service.clone();
+        let read_events = move |cursor: StreamCursor| {
+            let (service, caller) = (service.clone(), caller.clone());
+            async move { Ok(service.read_answer_events(&caller, &cursor).await?) }
+        };
+        let events =
+            self.tasks
+                .follow_events(wakeups, cursor, read_events, wire::encode_answer_event);
+
+        let mut response = Response::new(events);
+        if self.service.has_lost_data().await? {
+            response
+                .metadata_mut()
+                .insert(DATA_LOST_HEADER, MetadataValue::from_static("true"));
+        }
+        Ok(response)
     }
 }

@@ -2,6 +2,7 @@
 
 mod durable;
 mod history_cache;
+mod stored_answers;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -31,6 +32,9 @@ use crate::upstream::source::Source;
 use crate::upstream::source_limits::SourceHealth;
 
 use self::history_cache::{AssembledHistory, HistoryCache};
+
+/// The subject in the tokens of the clearance service.
+const CLEARANCE_SUBJECT: &str = "service:clearance";
 
 const DEFAULT_PAGE_SIZE: u32 = 50;
 const MAX_PAGE_SIZE: u32 = 100;
@@ -63,6 +67,16 @@ pub(crate) struct LookupResult {
     /// False if the caller needs neither the contents of the repair records nor recalls.
     pub(crate) details: bool,
     pub(crate) now: OffsetDateTime,
+}
+
+/// How sources are queried, beyond what the request says.
+#[derive(Clone, Copy)]
+struct QueryOptions {
+    /// Applies if the request sets no wait.
+    default_wait: Duration,
+    /// False if the caller needs neither the contents of the repair records nor recalls.
+    has_details: bool,
+    is_from_clearance: bool,
 }
 
 /// A request to start a durable lookup.
@@ -126,14 +140,14 @@ impl Service {
     ) -> Result<LookupResult, Error> {
         self.require_consent(&request)?;
         let sources = self.choose_sources(&request)?;
-        self.query_sources(
-            &caller.tenant,
-            request,
-            &sources,
-            self.default_wait(),
-            include_details,
-        )
-        .await
+        let options = QueryOptions {
+            default_wait: self.default_wait(),
+            has_details: include_details,
+            is_from_clearance: caller.may_call_as_peer_service("maintenance")
+                && caller.subject == CLEARANCE_SUBJECT,
+        };
+        self.query_sources(&caller.tenant, request, &sources, options)
+            .await
     }
 
     /// Starts a lookup that runs in the background and survives restarts, or returns an existing one for the same request.
@@ -402,17 +416,17 @@ impl Service {
         }
     }
 
-    /// Gets the responses of all `sources`, and with `details` the recalls, concurrently. Then assembles the history.
-    /// `default_wait` applies if the request sets no wait.
+    /// Gets the responses of all `sources`, and the recalls, concurrently. Then assembles the history.
     async fn query_sources(
         &self,
         tenant: &Tenant,
         request: LookupRequest,
         sources: &[String],
-        default_wait: Duration,
-        details: bool,
+        options: QueryOptions,
     ) -> Result<LookupResult, Error> {
+        let details = options.has_details;
         let fetch = FetchRequest {
+            is_from_clearance: options.is_from_clearance,
             tenant: tenant.clone(),
             records: RecordsRequest {
                 vin: request.vin,
@@ -425,7 +439,7 @@ impl Service {
                 .map(|seconds| time::Duration::seconds(i64::try_from(seconds).unwrap_or(i64::MAX))),
             wait: request
                 .wait_ms
-                .map_or(default_wait, Duration::from_millis)
+                .map_or(options.default_wait, Duration::from_millis)
                 .min(MAX_WAIT)
                 .min(wait_allowed_by_caller_deadline()),
         };

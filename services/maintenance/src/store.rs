@@ -6,6 +6,7 @@ mod latest_answers;
 mod lookups;
 pub(crate) mod orders;
 mod purges;
+mod stored_answers;
 
 use std::sync::Arc;
 
@@ -37,6 +38,8 @@ use self::purges::vehicle_hash;
 
 /// Outbox stream with the events of all lookups.
 pub(crate) const STREAM: &str = "lookups";
+/// Outbox stream with an event for each answer that has new records.
+pub(crate) const ANSWER_STREAM: &str = "answers";
 
 #[derive(Clone)]
 pub(crate) struct Store {
@@ -162,6 +165,7 @@ impl Store {
         answer: Arc<SourceResponse>,
         (record, raw): (RecordColumns, Vec<u8>),
         purge: i64,
+        is_announced: bool,
     ) -> Result<bool, storage::Error> {
         let new_answer = NewAnswer {
             tenant: tenant.clone(),
@@ -171,6 +175,7 @@ impl Store {
             raw,
             vehicle: vehicle_hash(tenant, vin),
             purge,
+            is_announced,
         };
         self.writer.run(new_answer).await
     }

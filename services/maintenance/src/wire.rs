@@ -12,7 +12,7 @@ use std::time::Duration;
 use prost::Message;
 use tongguan_api::maintenance::v1 as pb;
 use tongguan_rpc::{Violations, wire as shared};
-use tongguan_vocabulary::{FieldFault, PartialDate, Vin};
+use tongguan_vocabulary::{FieldFault, PartialDate, StreamCursor, Vin};
 use uuid::Uuid;
 
 use crate::domain::history::CallerSuppliedFacts;
@@ -36,6 +36,36 @@ pub(crate) fn decode_lookup_request(
     decode_lookup_fields("", message, Violations::default())
 }
 
+pub(crate) fn decode_vins(message: &pb::BatchFindAnswersRequest) -> Result<Vec<Vin>, Error> {
+    const MAX_VINS: usize = 500;
+
+    let mut violations = Violations::default();
+    violations.check(message.vins.len() <= MAX_VINS, "vins", || {
+        FieldFault::too_many(MAX_VINS, format!("has more than {MAX_VINS} VINs"))
+    });
+    let vins = violations.parse_each("vins", &message.vins, MAX_VINS);
+    violations.finish()?;
+    Ok(vins)
+}
+
+/// Decodes the field `lookup` of a request, adding to the `violations` found so far.
+pub(crate) fn decode_inner_lookup(
+    message: Option<pb::LookupHistoryRequest>,
+    mut violations: Violations,
+) -> Result<LookupRequest, Error> {
+    match violations.required("lookup", message) {
+        Some(lookup) => decode_lookup_fields("lookup.", lookup, violations),
+        None => Ok(violations.finish_with(None)?),
+    }
+}
+
+pub(crate) fn encode_answer_event(vin: String, cursor: StreamCursor) -> pb::AnswerEvent {
+    pb::AnswerEvent {
+        vin,
+        resume_token: cursor.token,
+    }
+}
+
 pub(crate) fn decode_start_request(
     mut message: pb::StartLookupRequest,
 ) -> Result<StartLookupRequest, Error> {
@@ -52,12 +82,9 @@ pub(crate) fn decode_start_request(
         instant
     });
 
-    let Some(lookup) = violations.required("lookup", message.lookup) else {
-        return Ok(violations.finish_with(None)?);
-    };
     let request = LookupRequest {
         wait_ms: None,
-        ..decode_lookup_fields("lookup.", lookup, violations)?
+        ..decode_inner_lookup(message.lookup, violations)?
     };
     Ok(StartLookupRequest {
         request_id,

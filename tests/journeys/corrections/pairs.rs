@@ -5,6 +5,7 @@
 
 mod border_slips;
 mod car_slips;
+mod documents;
 mod sale_slips;
 mod slip;
 mod surfaces;
@@ -75,11 +76,16 @@ async fn play_pair(
         let started_at = Instant::now();
         let differences = loop {
             let mut differences = twin.read_answers().await.compare(&flawless[&stage]);
+            let count = differences.len();
             differences.retain(|difference| {
                 let reason = slip.find_reason(&difference.path, timing);
                 used_reasons.extend(reason);
                 reason.is_none()
             });
+            // Documents put a meant difference into words. Their figures and names must still agree.
+            if differences.len() < count {
+                differences.retain(|difference| !difference.path.contains(documents::WORDING));
+            }
             if differences.is_empty() || started_at.elapsed() > WORKER_TIMEOUT {
                 break differences;
             }

@@ -5,7 +5,6 @@ use tongguan_access::Role;
 
 use super::actions::Action;
 use super::car::{Car, READY, date, km, list_objections, start_platform, start_without_authority};
-use super::exits::export_car;
 use super::reopening::Reopening;
 use crate::platform::{
     AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, refusal_of, sample_car,
@@ -375,19 +374,35 @@ async fn permission_after_a_settlement_ends_with_its_reopening() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn authority_marks_the_stated_mileage_as_wrong_after_the_exit() {
+async fn mileage_that_is_settled_after_the_exit_is_marked_as_a_mistake_and_no_rollback() {
     let platform = start_platform(|_| {}).await;
-    let car = export_car(&platform).await;
-    let entry = car.find_reading(52_340).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    let mut scan = car.scan_paper_report().await;
+    scan["statements"]["odometer"] = km(25_300);
+    car.enter_paper_report(scan).await;
+    car.submit().await;
+    car.permit(AUTHORITY).await;
+    car.certify().await;
+    car.clear_at_customs().await;
+    car.record_exit(date(2026, 3, 2)).await;
 
+    car.record_reading(52_300, car.data["inspection"]["date"].clone(), "INSPECTION")
+        .await;
+    let entry = car.find_reading(25_300).await;
     let settled = car.change_entry(AUTHORITY, "settle", &entry).await;
 
     assert_eq!(refusal_of(&settled), "");
     let readings = car.list_disclosed_readings().await;
     assert!(
-        readings.contains("52340") && readings.contains("takenBack"),
+        readings.contains("25300") && !readings.contains("disputed"),
         "{readings}"
     );
+    let page = platform.open_buyers_page_of(&car.case_id).await;
+    assert!(
+        page.contains("This reading was settled as a mistake."),
+        "{page}"
+    );
+    assert!(!page.contains("An earlier reading is higher"), "{page}");
     platform.stop().await;
 }
 

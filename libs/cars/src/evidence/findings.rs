@@ -19,6 +19,7 @@ pub(super) fn convert_car_reading(entry: common::CarReading) -> Option<CarReadin
         ),
         origin: ReadingOrigin::from_code(&entry.origin),
         is_taken_back: entry.taken_back,
+        is_settled: false,
     })
 }
 

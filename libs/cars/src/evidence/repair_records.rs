@@ -2,6 +2,7 @@
 
 use tongguan_api::maintenance::v1 as maintenance;
 use tongguan_rpc::wire::{self, enum_name, parse_odometer};
+use tongguan_vocabulary::day_in_china;
 use tongguan_vocabulary::evidence::{
     GatheredEvidence, Maintenance, Notice, OdometerDrop, Reading, Vehicle, find_odometer_drop,
     is_significantly_lower,
@@ -63,6 +64,11 @@ pub fn convert_history_without(
             .iter()
             .any(|finding| finding.code() == code)
     };
+    let answers = || {
+        let sources = history.sources.iter();
+        sources.filter(|source| !source.content_id.is_empty())
+    };
+    let source_ids: Vec<&str> = answers().map(|answer| answer.source.as_str()).collect();
     let counted = history
         .records
         .iter()
@@ -97,6 +103,13 @@ pub fn convert_history_without(
         provider: name_providers(&history),
         commercial: history.sources.iter().any(|source| source.commercial),
         order_pending: history.sources.iter().any(|source| source.order_pending),
+        sources: source_ids.join(", "),
+        answered_on: history
+            .fetched_at
+            .as_ref()
+            .and_then(wire::instant)
+            .map(day_in_china),
+        answers: answers().map(|answer| answer.content_id.clone()).collect(),
     }
 }
 

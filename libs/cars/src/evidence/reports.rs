@@ -4,12 +4,15 @@ use tongguan_api::inspection::v1 as inspection;
 use tongguan_rpc::wire::{enum_name, parse_odometer};
 use tongguan_vocabulary::evidence::{
     AdmittedBy, AttestedRegistration, FindingKind, Inspection, InspectionHistory, IssuingBody,
-    OtherReports,
+    OtherReports, ReportForm,
 };
 
 use super::convert_date;
 use super::findings::{convert_car_reading, convert_finding};
 use super::vehicle::steering_side_to_lhd_or_rhd;
+
+/// The subject of the one file of a report that is no photograph.
+const REPORT_SHOT: &str = "report";
 
 /// Converts the inspection service's answer about one car.
 pub fn convert_inspection_history(
@@ -79,6 +82,13 @@ pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
         .or_else(|| report.evidence.first())
         .map_or_default(|evidence| evidence.sha256.clone());
     let car = report.vehicle.unwrap_or_default();
+    let form = inspection
+        .has_measured_values
+        .map(|has_measured_values| ReportForm {
+            is_signed: inspection.signature.is_some(),
+            has_measured_values,
+            has_photographs: report.evidence.iter().any(|file| file.shot != REPORT_SHOT),
+        });
 
     Inspection {
         id: inspection.id,
@@ -109,6 +119,7 @@ pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
         registration: report.registration.map(convert_attested_registration),
         axles: Some(car.axles).filter(|axles| *axles > 0),
         paper_issuer: None,
+        form,
     }
 }
 
@@ -135,6 +146,8 @@ fn convert_issuing_body(body: inspection::IssuingBody) -> IssuingBody {
     IssuingBody {
         name: body.name,
         organisation: body.organisation,
+        is_admitted_but_unsigned: body.admitted_by_authority
+            && admitted_by != AdmittedBy::Authority,
         admitted_by,
     }
 }

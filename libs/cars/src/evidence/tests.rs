@@ -104,6 +104,7 @@ fn downsampled_odometer_readings_keep_the_newest_and_the_oldest() {
             vehicle: Some(convert_vehicle(car)),
             inspection: Some(super::convert_inspection(tested)),
             maintenance: None,
+            stored_answers: Vec::new(),
         };
         build_history_request(&gathered)
             .readings

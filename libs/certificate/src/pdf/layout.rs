@@ -7,7 +7,8 @@ use tongguan_language::headline::HeadlineKind;
 use tongguan_language::{Language, Message, message};
 
 use super::{PICTURE, SMALL_PICTURE};
-use crate::print_content::{LabelledValue, PrintedHeadline, SourceRow, bilingual};
+use crate::demands::Level;
+use crate::print_content::{DemandRow, LabelledValue, PrintedHeadline, SourceRow, bilingual};
 
 /// Width and height of an A4 sheet in points.
 pub(super) const PAGE_WIDTH: f32 = 595.0;
@@ -45,6 +46,8 @@ pub(super) struct PageWriter<'f> {
 const ACCENT_COLOUR: [f32; 3] = [0.07, 0.23, 0.39];
 const DARK_RED: [f32; 3] = [0.7, 0.0, 0.0];
 const DARK_AMBER: [f32; 3] = [0.48, 0.29, 0.0];
+/// The ground of a line that rests on the exporter alone.
+const PALE_AMBER: [f32; 3] = [1.0, 0.945, 0.8];
 
 impl<'f> PageWriter<'f> {
     pub(super) fn new(font: &'f mut Fonts, lead: Language) -> Self {
@@ -301,8 +304,9 @@ impl<'f> PageWriter<'f> {
 
             let top = self.y - 0.5;
             if row.is_declared_only {
+                let [red, green, blue] = PALE_AMBER;
                 self.content
-                    .set_fill_rgb(1.0, 0.945, 0.8)
+                    .set_fill_rgb(red, green, blue)
                     .rect(MARGIN, self.y - height, WIDTH, height)
                     .fill_nonzero();
                 self.set_black_colour();
@@ -314,6 +318,48 @@ impl<'f> PageWriter<'f> {
             self.y -= height;
         }
         self.y -= 6.0;
+    }
+
+    /// Draws the four demands, each in the colour of its level. Draws nothing without rows.
+    pub(super) fn draw_demands(&mut self, heading: &str, rows: &[DemandRow]) {
+        const LABEL_WIDTH: f32 = 112.0;
+        const LABEL_LEFT: f32 = MARGIN + 2.0;
+        const TEXT_LEFT: f32 = MARGIN + LABEL_WIDTH + 6.0;
+        const TEXT_WIDTH: f32 = WIDTH - LABEL_WIDTH - 8.0;
+        if rows.is_empty() {
+            return;
+        }
+
+        self.draw_heading(heading);
+        for row in rows {
+            let label_height = self.measure_text_height(&row.label, TEXT_SIZE, LABEL_WIDTH)
+                + self.measure_text_height(&row.level_label, TEXT_SIZE, LABEL_WIDTH);
+            let text_height = self.measure_text_height(&row.text, TEXT_SIZE, TEXT_WIDTH);
+            let height = text_height.max(label_height) + 3.0;
+            self.start_page_unless_height_fits(height);
+
+            let [red, green, blue] = match row.level {
+                Level::Attested => [0.89, 0.95, 0.89],
+                Level::ExportersWord => PALE_AMBER,
+                Level::NotChecked => [0.91, 0.91, 0.91],
+                Level::NotMet => [0.98, 0.86, 0.86],
+            };
+            self.content
+                .set_fill_rgb(red, green, blue)
+                .rect(MARGIN, self.y - height, WIDTH, height)
+                .fill_nonzero();
+            self.set_black_colour();
+
+            let top = self.y - 0.5;
+            let below = self.draw_text(&row.label, TEXT_SIZE, LABEL_LEFT, LABEL_WIDTH, top);
+            self.draw_bold_text(&row.level_label, TEXT_SIZE, LABEL_LEFT, LABEL_WIDTH, below);
+            if row.is_notable {
+                self.draw_bold_text(&row.text, TEXT_SIZE, TEXT_LEFT, TEXT_WIDTH, top);
+            } else {
+                self.draw_text(&row.text, TEXT_SIZE, TEXT_LEFT, TEXT_WIDTH, top);
+            }
+            self.y -= height + 1.0;
+        }
     }
 
     /// Draws the conditions under a label, each on its own lines.
@@ -389,20 +435,18 @@ impl<'f> PageWriter<'f> {
         self.y = self.y.min(caption_bottom + QUESTION_SIZE * LINE_SPACING);
     }
 
-    /// Draws a heading, on the page on which its answer begins.
     pub(super) fn draw_question(&mut self, question: Message) {
+        self.draw_heading(&bilingual(self.lead, question));
+    }
+
+    /// Draws a heading, on the page on which its answer begins.
+    fn draw_heading(&mut self, heading: &str) {
         const ANSWER_HEIGHT: f32 = 45.0;
 
         self.y -= 5.0;
         self.start_page_unless_height_fits(ANSWER_HEIGHT);
         self.set_accent_colour();
-        self.y = self.draw_bold_text(
-            &bilingual(self.lead, question),
-            QUESTION_SIZE,
-            MARGIN,
-            WIDTH,
-            self.y,
-        ) - 2.0;
+        self.y = self.draw_bold_text(heading, QUESTION_SIZE, MARGIN, WIDTH, self.y) - 2.0;
         self.set_black_colour();
     }
 

@@ -292,6 +292,11 @@ fn translate_main_fact_names(facts: &[String], language: Language) -> Vec<&'stat
         .collect()
 }
 
+/// Names the main facts, and leaves out the others.
+pub(crate) fn name_main_facts(facts: &[String], language: Language) -> String {
+    join_names(&translate_main_fact_names(facts, language), language)
+}
+
 /// Names the main facts, and counts the others.
 fn summarise_facts(facts: &[String], language: Language) -> String {
     let mut names = translate_main_fact_names(facts, language);

@@ -102,7 +102,10 @@ async fn measure() -> ExitCode {
 
 /// Looks for the true values, and for every value that differs from one of them in one digit.
 fn compare(reading: &Reading, car: &Car, is_report: bool) -> Vec<(&'static str, bool)> {
-    let has_date = |date: PartialDate| reading.find_date(date).is_some();
+    let has_date = |date: PartialDate| {
+        let place = reading.find_registration_date(date);
+        place.is_some_and(|place| !place.is_without_label)
+    };
     let other_vins: Vec<Vin> = change_one_digit(car.vin.as_str());
     let next_car = other_vins[other_vins.len() - 1].with_check_digit();
 

@@ -94,13 +94,22 @@ pub fn colour_from_code(letters: &str) -> &'static str {
     }
 }
 
-/// Maps the standard of an inspection report to its fact value; any unknown standard is `other`.
+/// The standards for export inspections, each with its value in the fact schema.
+const INSPECTION_STANDARDS: [(&str, &str); 2] =
+    [("WM/T 8-2022", "wmt_8_2022"), ("WM/T 9-2022", "wmt_9_2022")];
+
+/// The value of the fact schema for the name of an inspection standard.
 pub fn inspection_standard_id(name: &str) -> &'static str {
-    match name {
-        "WM/T 8-2022" => "wmt_8_2022",
-        "WM/T 9-2022" => "wmt_9_2022",
-        _ => "other",
-    }
+    let standard = INSPECTION_STANDARDS
+        .iter()
+        .find(|(known, _)| *known == name);
+    standard.map_or("other", |(_, id)| id)
+}
+
+/// Reverses [`inspection_standard_id`]; `None` for another standard.
+pub fn inspection_standard_name(id: &str) -> Option<&'static str> {
+    let standard = INSPECTION_STANDARDS.iter().find(|(_, known)| *known == id);
+    standard.map(|(name, _)| *name)
 }
 
 #[cfg(test)]

@@ -104,6 +104,7 @@ mod tests {
                 ..Inspection::default()
             }),
             maintenance: None,
+            stored_answers: Vec::new(),
         }
     }
 

@@ -111,6 +111,7 @@ mod tests {
                 flood: true,
                 ..Maintenance::default()
             }),
+            stored_answers: Vec::new(),
         };
         add_damage(&mut facts, &gathered);
         facts[DAMAGE_FACT].clone()

@@ -147,6 +147,7 @@ mod tests {
                 flood: true,
                 ..Maintenance::default()
             }),
+            stored_answers: Vec::new(),
         }
     }
 

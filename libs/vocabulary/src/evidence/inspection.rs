@@ -67,6 +67,21 @@ pub struct Inspection {
     /// `body` attests it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paper_issuer: Option<String>,
+    /// `None` for a report on paper, and in evidence that an earlier release gathered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub form: Option<ReportForm>,
+}
+
+/// How a body sent its report, and how much the report holds beyond its verdict.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct ReportForm {
+    /// True if the body signed it.
+    pub is_signed: bool,
+    /// True if it has a measured value.
+    pub has_measured_values: bool,
+    /// True if it names a photograph.
+    pub has_photographs: bool,
 }
 
 /// The body that issued a report, as it was registered at that time.
@@ -77,8 +92,18 @@ pub struct IssuingBody {
     pub name: String,
     /// Unified social credit code.
     pub organisation: String,
-    /// Who admitted the body.
+    /// Who stands behind the report: an authority only if it admitted the body, and the body signed.
     pub admitted_by: AdmittedBy,
+    /// True if an authority had admitted the body, but the report is not signed.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_admitted_but_unsigned: bool,
+}
+
+impl IssuingBody {
+    /// True if an authority is known to have admitted the body, whether or not it signed.
+    pub fn is_admitted_by_authority(&self) -> bool {
+        self.admitted_by == AdmittedBy::Authority || self.is_admitted_but_unsigned
+    }
 }
 
 /// The party that admitted an inspection body.

@@ -100,6 +100,7 @@ impl GatheredEvidence {
             findings: history.findings,
             other_reports: history.other_reports,
             maintenance: None,
+            stored_answers: Vec::new(),
         }
     }
 

@@ -1,10 +1,16 @@
 //! The maintenance history of a vehicle, and the facts that it states.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
+use time::Date;
 use tongguan_facts::Fact;
 
 use super::facts::FactCollector;
-use super::{FactMap, Notice, OdometerDrop};
+use super::{FactMap, FindingKind, Notice, OdometerDrop};
+
+const EXPIRED: &str = "expired";
+const LIKELY_ROLLBACK: &str = "likely_rollback";
 
 /// The maintenance history.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -47,6 +53,15 @@ pub struct Maintenance {
     /// True if a report is ordered and not ready yet. The other fields are then of an older one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub order_pending: bool,
+    /// Ids of the sources that answered, such as `shanghai`.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub sources: String,
+    /// The day in China of the oldest answer used.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answered_on: Option<Date>,
+    /// The content ids of the stored answers that this evidence covers.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub answers: BTreeSet<String>,
 }
 
 impl Maintenance {
@@ -65,6 +80,60 @@ impl Maintenance {
                 self.outcome.as_str(),
                 "upstream_down" | "off_hours" | "quota" | "auth_pending"
             )
+    }
+
+    /// The grave damage that the records show.
+    pub fn list_damage(&self) -> impl Iterator<Item = FindingKind> + use<> {
+        let is_total_loss = self
+            .findings
+            .iter()
+            .any(|finding| finding.code == "TOTAL_LOSS");
+        [
+            (self.flood, FindingKind::Flood),
+            (self.fire, FindingKind::Fire),
+            (self.structural, FindingKind::StructuralDamage),
+            (is_total_loss, FindingKind::TotalLoss),
+        ]
+        .into_iter()
+        .filter_map(|(is_shown, kind)| is_shown.then_some(kind))
+    }
+
+    /// Adds what another lookup of the car has found. One with fewer records takes nothing away.
+    pub fn add_lookup(&mut self, mut other: Self) {
+        // A lookup that knows more takes the place of one that found nothing.
+        let knows_more = matches!(
+            (self.outcome.as_str(), other.outcome.as_str()),
+            ("unsupported", "no_record") | ("unsupported" | "no_record", "found" | "found_partial")
+        );
+        if knows_more && other.answered_on >= self.answered_on && other.freshness != EXPIRED {
+            std::mem::swap(self, &mut other);
+            other.findings.retain(|finding| finding.is_hard_evidence);
+        }
+
+        self.flood |= other.flood;
+        self.fire |= other.fire;
+        self.structural |= other.structural;
+        self.simulated |= other.simulated;
+        self.answers.append(&mut other.answers);
+        if other.records > self.records && other.answered_on >= self.answered_on {
+            self.records = other.records;
+            self.answered_on = other.answered_on;
+            self.provider = other.provider;
+            self.sources = other.sources;
+        }
+
+        if other.odometer_verdict == LIKELY_ROLLBACK && self.odometer_verdict != LIKELY_ROLLBACK {
+            self.odometer_verdict = other.odometer_verdict;
+            self.no_verdict_because = None;
+        }
+        self.minimum_true_km = self.minimum_true_km.max(other.minimum_true_km);
+        self.went_back = self.went_back.take().or(other.went_back);
+
+        for finding in other.findings {
+            if self.findings.iter().all(|known| known.code != finding.code) {
+                self.findings.push(finding);
+            }
+        }
     }
 
     /// The outcome, or `order_pending` while a report is ordered.
@@ -95,7 +164,7 @@ impl Maintenance {
 /// old to clear a vehicle.
 pub fn maintenance_facts(maintenance: &Maintenance) -> FactMap {
     let mut facts = FactCollector::default();
-    let is_expired = maintenance.freshness == "expired";
+    let is_expired = maintenance.freshness == EXPIRED;
     if !is_expired {
         facts.set_text(Fact::LookupOutcome, &maintenance.outcome);
         facts.set_text(Fact::OdometerVerdict, &maintenance.odometer_verdict);
@@ -120,6 +189,23 @@ pub fn maintenance_facts(maintenance: &Maintenance) -> FactMap {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn further_lookup_adds_its_damage_and_takes_none_away() {
+        let found = |records, flood| Maintenance {
+            records,
+            flood,
+            ..Maintenance::unanswered("found")
+        };
+        let mut known = Maintenance::unanswered("unsupported");
+
+        known.add_lookup(found(5, false));
+        known.add_lookup(found(6, true));
+        known.add_lookup(found(2, false));
+        known.add_lookup(Maintenance::unanswered("no_record"));
+
+        assert_eq!(known, found(6, true));
+    }
 
     #[test]
     fn expired_repair_records_yield_no_facts_except_recorded_damage() {

@@ -69,6 +69,9 @@ pub struct CarReading {
     pub origin: ReadingOrigin,
     /// True if that record was withdrawn, replaced or removed, or has an earlier VIN of the car.
     pub is_taken_back: bool,
+    /// True if it was settled as a mistake. Only a history that is shown to readers says so.
+    #[serde(skip)]
+    pub is_settled: bool,
 }
 
 impl CarReading {
@@ -78,6 +81,7 @@ impl CarReading {
             reading,
             origin,
             is_taken_back: false,
+            is_settled: false,
         }
     }
 

@@ -5,6 +5,7 @@ use time::macros::{date, datetime};
 use uuid::Uuid;
 
 use crate::cases::case::{Certification, ExpiryLimit};
+use crate::cases::decision::EvidenceParticulars;
 use crate::cases::document::IssuerKind;
 use crate::cases::evidence::{FactMap, Transfer, VehicleEvidence};
 use crate::cases::reconcile::Reconciliation;
@@ -95,6 +96,7 @@ pub(crate) fn sample_decision(outcome: DecisionOutcome) -> Decision {
         evidence: Vec::new(),
         facts: FactMap::new(),
         fact_sources: None,
+        particulars: EvidenceParticulars::default(),
         inputs_sha256: String::new(),
         decided_by: "engine".into(),
         decider: None,

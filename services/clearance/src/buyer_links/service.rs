@@ -24,9 +24,10 @@ use crate::certificates::service::sources::Background;
 use crate::certificates::service::standing::CertifiedCar;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::buyer_links::Downloads;
-use crate::domain::cases::Case;
 use crate::domain::cases::evidence::GatheredEvidence;
 use crate::domain::cases::sale::SoldCars;
+use crate::domain::cases::sources::Basis;
+use crate::domain::cases::{Case, State};
 use crate::domain::certificates::caveats::Caveats;
 use crate::domain::trade::Stage;
 use crate::domain::trade::buyer::BuyerId;
@@ -65,6 +66,8 @@ pub(crate) struct BuyerView {
     pub(crate) charges: Option<ChargeEstimate>,
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) background: Option<Background>,
+    /// That of the certificate, or of the decision once it permits the export.
+    pub(crate) basis: Option<Basis>,
     pub(crate) caveats: Caveats,
     pub(crate) disclosure: Disclosure,
     pub(crate) description: CarDescription,
@@ -355,10 +358,10 @@ impl BuyerLinks {
         let mut background = None;
         let mut caveats = Caveats::default();
         if let Some(car) = certified {
-            let signed = tongguan_certificate::Certificate::from_cose(&car.issued.cose)?;
-            background =
-                self.certificates
-                    .derive_background(tenant, &case, &car.issued, signed.record());
+            background = self
+                .certificates
+                .read_background(tenant, &case, &car.issued, car.current.as_ref())
+                .await?;
             caveats = car.list_caveats();
             // The page says that it is incomplete. The other services were asked before.
             if let Some(outage) = car.outage.filter(|_| unreachable.is_empty()) {
@@ -366,6 +369,17 @@ impl BuyerLinks {
             }
             certificate = Some(car.issued);
         }
+
+        let basis = match &background {
+            _ if matches!(case.state, State::Ready | State::Licensed) => {
+                let current = self.cases.store.find_current_judgement(tenant, id).await?;
+                self.certificates
+                    .read_basis_of_car(tenant, &case, None, current.as_ref())
+                    .await?
+            }
+            Some(background) => Some(background.basis.clone()),
+            None => None,
+        };
 
         let charges = if with_charges {
             let estimate = self
@@ -395,6 +409,7 @@ impl BuyerLinks {
             charges,
             certificate,
             background,
+            basis,
             caveats,
             disclosure,
             description,

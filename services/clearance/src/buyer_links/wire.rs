@@ -2,24 +2,22 @@
 
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
+use tongguan_border::demands::encode_demands;
 use tongguan_cars::evidence::encode_findings;
-use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_language::headline::HeadlineKind;
 use tongguan_papers::Kind;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::evidence::{AdmittedBy, CarReading, ReadingOrigin};
-use tongguan_vocabulary::{FieldFault, PartialDate};
+use tongguan_vocabulary::FieldFault;
+use tongguan_vocabulary::evidence::{CarReading, IssuingBody, ReadingOrigin};
 
 use super::service::{BuyerFile, BuyerView, NewBuyerLink};
 use super::store::{BuyerLink, LinkHandover};
-use crate::certificates::service::sources::Background;
 use crate::certificates::wire::warnings::encode_caveats;
 use crate::certificates::wire::{encode_background, encode_headline};
 use crate::domain::buyer_links::{DOWNLOADABLE, Downloads};
-use crate::domain::cases::Case;
 use crate::domain::cases::evidence::{GatheredEvidence, InspectionEvidence};
-use crate::domain::cases::sources::{ExportStep, Level};
+use crate::domain::cases::sources::ExportStep;
 use crate::papers::wire::encode_issue;
 use crate::trade::wire::cars::model_year_of;
 use crate::trade::wire::decode_choice;
@@ -123,12 +121,8 @@ impl From<BuyerView> for pb::BuyerView {
         let odometer_history = encode_odometer_history(view.disclosure.readings, &view.gathered);
         let vehicle = view.gathered.vehicle.unwrap_or_default();
         let certificate = view.certificate.map_or_default(pb::Certificate::from);
-        let first_registered_attested = is_first_registration_attested(
-            &case,
-            view.background.as_ref(),
-            vehicle.first_registered,
-        );
-        let mut background = encode_background(view.background);
+        let basis = view.basis.as_ref();
+        let mut background = encode_background(view.background.as_ref());
         if background.headline.is_none() && case.is_test(&view.tenant) {
             background.headline = Some(encode_headline(HeadlineKind::Test.into()));
         }
@@ -136,7 +130,9 @@ impl From<BuyerView> for pb::BuyerView {
         Self {
             headline: background.headline,
             sources: background.sources,
-            first_registered_attested,
+            demands: basis.map_or_default(|basis| encode_demands(&basis.demands)),
+            first_registered_attested: basis
+                .is_some_and(|basis| basis.attests_first_registration(vehicle.first_registered)),
             language: view.language,
             latin_name: view.description.latin_name,
             shipment: Some(pb::Shipment {
@@ -189,31 +185,6 @@ fn encode_file(file: BuyerFile) -> pb::BuyerFile {
     }
 }
 
-/// True if the certificate, or before that the decision, had this very date, and a party other
-/// than the exporter attested it.
-fn is_first_registration_attested(
-    case: &Case,
-    certified: Option<&Background>,
-    date: Option<PartialDate>,
-) -> bool {
-    let judged_date = case
-        .vehicle
-        .as_ref()
-        .and_then(|vehicle| vehicle.first_registered);
-    let fact = Fact::FirstRegistered.name();
-    let level = match certified {
-        Some(background) => background.sources.level_of(fact),
-        None => case.decision.as_ref().and_then(|decision| {
-            let is_decided_date = *decision.facts.get(fact)? == date?.to_string();
-            decision
-                .sources()
-                .level_of(fact)
-                .filter(|_| is_decided_date)
-        }),
-    };
-    date == judged_date && level == Some(Level::Attested)
-}
-
 fn encode_inspection(inspection: InspectionEvidence) -> pb::BuyerInspection {
     pb::BuyerInspection {
         entered_by_exporter: inspection.is_on_paper(),
@@ -225,7 +196,8 @@ fn encode_inspection(inspection: InspectionEvidence) -> pb::BuyerInspection {
         report_number: inspection.report_number,
         body_admitted_by_authority: inspection
             .body
-            .is_some_and(|body| body.admitted_by == AdmittedBy::Authority),
+            .as_ref()
+            .is_some_and(IssuingBody::is_admitted_by_authority),
         battery_health_percent: inspection.battery_soh_percent,
         damage: inspection.damage,
     }
@@ -262,6 +234,7 @@ fn encode_odometer_history(
             from_inspection_report: entry.origin == ReadingOrigin::Report,
             from_repair_records: entry.origin == ReadingOrigin::RepairRecords,
             taken_back: entry.is_taken_back,
+            settled: entry.is_settled,
         })
         .collect()
 }

@@ -17,7 +17,7 @@ use crate::error::Error;
 pub(crate) struct KnowledgeAges {
     /// Of the watcher of the rule packs, which serves all tenants.
     pub(crate) rules: Duration,
-    /// Of each tenant's slower follower. Tenants whose followers are on time are left out.
+    /// Of each tenant's slowest follower. Tenants whose followers are on time are left out.
     pub(crate) tenants: HashMap<Tenant, Duration>,
 }
 

@@ -27,7 +27,7 @@ pub(crate) async fn get_certificate<F: Future<Output = Result<String, Error>>>(
     let statement = match &background {
         Some(background) if request.with_sources_statement => {
             service
-                .sign_sources(&issued, background.sources.clone())
+                .sign_sources(&issued, background.basis.sources.clone())
                 .await?
         }
         _ => Vec::new(),
@@ -50,7 +50,7 @@ pub(crate) async fn get_certificate<F: Future<Output = Result<String, Error>>>(
         .await?;
 
     let caveats = service.read_caveats(&caller.tenant, &issued).await?;
-    let encoded = wire::encode_background(background);
+    let encoded = wire::encode_background(background.as_ref());
     Ok(pb::Certificate {
         warnings: wire::warnings::encode_caveats(&caveats),
         html,
@@ -58,6 +58,7 @@ pub(crate) async fn get_certificate<F: Future<Output = Result<String, Error>>>(
         credential,
         headline: encoded.headline,
         sources: encoded.sources,
+        demands: encoded.demands,
         sources_statement: statement.into(),
         ..issued.into()
     })

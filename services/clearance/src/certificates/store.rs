@@ -2,6 +2,7 @@
 //!
 //! Rows in state `PREPARED` or `DISCARDED` come from an earlier version that issued in several commits. They were never issued.
 
+mod basis;
 mod corrections;
 mod find;
 pub(crate) mod issue;
@@ -28,6 +29,7 @@ use tongguan_storage::{
 use tongguan_vocabulary::{PartialDate, Tenant, day_in_china};
 use uuid::Uuid;
 
+pub(crate) use self::basis::PackedBasis;
 use crate::cases::store::case::{TrackedCase, lock_case};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::restored_copy::ensure_released;
@@ -36,7 +38,6 @@ use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, SavedCertificate
 use crate::certificates::error::CertificateError;
 use crate::domain::cases::Case;
 use crate::domain::cases::current_judgement::CurrentJudgement;
-use crate::domain::cases::sources::Basis;
 use crate::domain::certificates::car::{Arrival, BorderRecord, CarComparison};
 use crate::domain::certificates::caveats::Caveats;
 use crate::domain::certificates::certificate::CertificateState;
@@ -44,7 +45,7 @@ use crate::error::Error;
 use crate::failpoints::transaction;
 
 const SELECT_CERTIFICATE: &str = "
-    select body, cose
+    select body, cose, basis
     from certificates
     where tenant_id = $1 and id = $2 and state not in ('PREPARED', 'DISCARDED')";
 
@@ -71,9 +72,9 @@ pub(crate) struct IssuedCertificate {
     pub(crate) arrival: Option<Arrival>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) border: BorderRecord,
-    /// What an amended certificate rests on. A first one rests on the decision of its case.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) basis: Option<Box<Basis>>,
+    /// It has its own column. `None` if version 0.7.0 or earlier issued the certificate.
+    #[serde(skip)]
+    pub(crate) basis: Option<PackedBasis>,
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -233,6 +234,7 @@ pub(crate) struct SignedCertificate {
 pub(super) struct IssuedCertificateRow {
     body: Json<IssuedCertificate>,
     cose: Option<Vec<u8>>,
+    basis: Option<Vec<u8>>,
 }
 
 impl IssuedCertificateRow {
@@ -240,6 +242,7 @@ impl IssuedCertificateRow {
     /// if the body has none.
     pub(super) fn into_certificate(self) -> IssuedCertificate {
         let mut issued = self.body.0;
+        issued.basis = self.basis.map(PackedBasis);
         if let Some(cose) = self.cose {
             issued.cose = cose;
         }
@@ -373,7 +376,7 @@ impl CertificateStore {
         id: Uuid,
     ) -> Result<Option<(Tenant, IssuedCertificate)>> {
         const FIND: &str = "
-            select tenant_id, body, cose
+            select tenant_id, body, cose, basis
             from certificates
             where id = $1 and state not in ('PREPARED', 'DISCARDED')";
 
@@ -494,7 +497,7 @@ pub(super) async fn insert_certificates(
     // `to_be_signed` stays empty, because the envelope contains the signed bytes.
     const INSERT: &str = "
         insert into certificates (tenant_id, id, case_id, state, live, version, body, to_be_signed, cose, status_index,
-               created_at, updated_at) ";
+               created_at, updated_at, basis) ";
     for chunk in chunks_for_bulk_insert(tx, certificates) {
         let issued = || chunk.iter().map(|(_, signed)| &signed.issued);
         let bodies = serialise_certificates(chunk)?;
@@ -513,6 +516,11 @@ pub(super) async fn insert_certificates(
                 Column::int(issued().map(|issued| issued.status_index.into())),
                 Column::at(issued().map(|_| at)),
                 Column::at(issued().map(|_| at)),
+                Column::MaybeBytes(
+                    issued()
+                        .map(|issued| Some(issued.basis.clone()?.0))
+                        .collect(),
+                ),
             ]);
         })?;
     }

@@ -11,7 +11,7 @@ pub(crate) mod warnings;
 
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
-use tongguan_border::wire::{encode_comparisons, encode_decision, identify_car};
+use tongguan_border::wire::{encode_comparisons, identify_car};
 use tongguan_border::{NextCall, decide_at_border};
 use tongguan_certificate::{Certificate, SignedCheckpoint, TrustBundle};
 use tongguan_rpc::{Invalid, Violations, tag_trace, wire};
@@ -279,7 +279,7 @@ impl From<IssuedCertificate> for pb::Reservation {
 
 pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::CertificateCheck {
     let issued = checked.issued;
-    let background = encode_background(checked.background);
+    let background = encode_background(checked.background.as_ref());
     let mut warnings = warnings::encode_caveats(&checked.caveats);
     warnings.extend(warnings::warn_of_mistyped_vin(&checked.comparisons));
     let comparisons = encode_comparisons(&checked.comparisons);
@@ -299,7 +299,8 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
     let certificate = pb::Certificate {
         headline: background.headline,
         sources: background.sources,
-        conditions: background::encode_conditions(checked.conditions),
+        demands: background.demands,
+        conditions: background.conditions,
         warnings,
         ..encode_without_envelope(issued)
     };
@@ -312,7 +313,10 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
     allowed_call
         .unwrap_or_default()
         .clone_into(&mut check.next_call);
-    check.decision = Some(encode_decision(&decision));
+    check.decision = Some(background::encode_decision_about_car(
+        &decision,
+        checked.background.as_ref(),
+    ));
     check.certificate = Some(certificate);
     check
 }

@@ -2,6 +2,7 @@
 
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_cars::evidence;
+use tongguan_certificate::demands::Words;
 use tongguan_facts::Fact;
 use tongguan_rpc::wire::enum_name;
 use tongguan_vocabulary::PartialDate;
@@ -30,13 +31,18 @@ pub(super) fn decode_verdict(mut verdict: destinations::MarketVerdict) -> Market
     let split_text =
         |text: Option<destinations::Text>| text.map_or_default(|text| (text.en, text.zh));
 
+    let reasons = std::mem::take(&mut verdict.reasons)
+        .into_iter()
+        .map(|reason| decode_reason(reason, &verdict.missing_documents))
+        .collect();
+
     MarketVerdict {
         outcome: enum_name(verdict.outcome().as_str_name(), "OUTCOME_").into(),
         ship_by: evidence::ship_by(&verdict).and_then(PartialDate::exact),
         apply_by: find_last_day_to_apply(&verdict),
         ship_by_event: verdict.ship_by_event,
         market: verdict.market,
-        reasons: verdict.reasons.into_iter().map(decode_reason).collect(),
+        reasons,
         missing_facts: verdict
             .missing_facts
             .into_iter()
@@ -69,7 +75,10 @@ pub(super) fn decode_verdict(mut verdict: destinations::MarketVerdict) -> Market
 }
 
 /// Converts one rule's result from the rules service's message. If it came without texts, only the names of its facts are kept.
-fn decode_reason(mut reason: destinations::Reason) -> RuleReason {
+fn decode_reason(
+    mut reason: destinations::Reason,
+    documents: &[destinations::MissingDocument],
+) -> RuleReason {
     let is_without_texts = reason.text.is_none();
     let text = reason.text.take().unwrap_or_default();
     let source = reason.source.take().unwrap_or_default();
@@ -97,11 +106,43 @@ fn decode_reason(mut reason: destinations::Reason) -> RuleReason {
         instrument: source.instrument,
         url: source.url,
         facts: facts.collect(),
+        document_names: name_documents(&reason.rule, documents).map(Box::new),
         rule: reason.rule,
         missing_facts: reason.missing_facts,
         missing_documents: reason.missing_documents,
         cure: reason.cure_who,
     }
+}
+
+/// The names of the documents that a rule asks for; `None` if there are none, or if they came
+/// without texts.
+fn name_documents(rule: &str, documents: &[destinations::MissingDocument]) -> Option<Words> {
+    let of_rule = || {
+        let documents = documents.iter();
+        documents.filter(|document| document.rules.iter().any(|id| id == rule))
+    };
+    let separator = if of_rule().any(|document| document.alternative) {
+        " / "
+    } else {
+        " · "
+    };
+    let join = |in_language: fn(&destinations::Text) -> &str| {
+        let names: Vec<&str> = of_rule()
+            .filter_map(|document| document.name.as_ref().map(in_language))
+            .collect();
+        if names.contains(&"") {
+            String::new()
+        } else {
+            names.join(separator)
+        }
+    };
+
+    let names = Words {
+        en: join(|name| &name.en),
+        zh: join(|name| &name.zh),
+        ru: join(|name| &name.ru),
+    };
+    (!names.en.is_empty()).then_some(names)
 }
 
 /// Converts the error if the evaluator rejects the facts or the market. The case then asks its exporter to correct them.

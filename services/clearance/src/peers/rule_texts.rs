@@ -7,10 +7,72 @@ use tongguan_rpc::{PeerError, wire};
 use tongguan_vocabulary::Tenant;
 
 use super::{PeerClients, map_peer_error};
-use crate::domain::cases::decision::RulePackReference;
+use crate::domain::cases::decision::{Decision, RulePackReference};
 use crate::domain::cases::evidence::{FactMap, RuleReason};
 
+/// The packs in force have some hundred requirements.
+pub(super) const MAX_CACHED_CONDITIONS: u64 = 4_096;
+
+/// Requirements with their texts, but without the values of any car. A pack with a given digest
+/// never changes, so no entry gets outdated.
+pub(super) type ConditionTexts = moka::future::Cache<ConditionKey, RuleReason>;
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct ConditionKey {
+    pack_digests: Vec<String>,
+    rule: String,
+    verdict: String,
+    missing_documents: Vec<String>,
+}
+
 impl PeerClients {
+    /// Like [`PeerClients::add_rule_texts`], for readers who are not shown the values that a rule
+    /// read. It asks the rules service only for a requirement that this process has not seen.
+    pub(crate) async fn add_condition_texts(
+        &self,
+        tenant: &Tenant,
+        decision: &Decision,
+        conditions: &mut [RuleReason],
+    ) -> Result<(), PeerError> {
+        let mut uncached = Vec::new();
+        for condition in conditions.iter_mut().filter(|rule| rule.lacks_texts()) {
+            let key = ConditionKey {
+                pack_digests: decision
+                    .packs
+                    .iter()
+                    .map(|pack| pack.sha256.clone())
+                    .collect(),
+                rule: condition.rule.clone(),
+                verdict: condition.verdict.as_str().to_owned(),
+                missing_documents: condition.missing_documents.clone(),
+            };
+            match self.condition_texts.get(&key).await {
+                Some(cached) => condition.copy_texts(cached),
+                None => uncached.push((key, condition)),
+            }
+        }
+
+        let reasons = uncached
+            .iter_mut()
+            .map(|(_, condition)| &mut **condition)
+            .collect();
+        self.add_rule_texts(tenant, &decision.facts, &decision.packs, reasons)
+            .await?;
+
+        for (key, condition) in uncached.into_iter().filter(|(_, rule)| !rule.lacks_texts()) {
+            let for_every_car = RuleReason {
+                en: condition.english_without_facts().to_owned(),
+                zh: condition.chinese_without_facts().to_owned(),
+                ru: condition.russian_without_facts().to_owned(),
+                document_names: condition.document_names.clone(),
+                ..RuleReason::default()
+            };
+            condition.copy_texts(for_every_car.clone());
+            self.condition_texts.insert(key, for_every_car).await;
+        }
+        Ok(())
+    }
+
     /// Fills in the texts of reasons that were stored as codes, by evaluating the facts again with the same versions of the rule
     /// packs. A reason that the packs do not return stays without text.
     pub(crate) async fn add_rule_texts(

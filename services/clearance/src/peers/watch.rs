@@ -8,6 +8,8 @@ use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
+use tongguan_api::maintenance::v1 as maintenance;
+use tongguan_api::maintenance::v1::maintenance_lookup_client::MaintenanceLookupClient;
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_cars::DATA_LOST_HEADER;
@@ -92,6 +94,24 @@ impl PeerClients {
                         .into_inner()
                         .map_err(map_peer_error("inspection"))
                         .map_ok(decode_inspection_event)
+                        .boxed(),
+                })
+            }
+            PeerEventStream::Answers => {
+                let request = maintenance::WatchAnswersRequest {
+                    resume_token: after.token,
+                };
+                let mut client = MaintenanceLookupClient::new(self.peers.maintenance.clone());
+                let response = client
+                    .watch_answers(self.identity.request(tenant, request))
+                    .await
+                    .map_err(map_peer_error("maintenance"))?;
+                Ok(OpenedStream {
+                    has_lost_data: response.metadata().contains_key(DATA_LOST_HEADER),
+                    events: response
+                        .into_inner()
+                        .map_err(map_peer_error("maintenance"))
+                        .map_ok(decode_answer_event)
                         .boxed(),
                 })
             }
@@ -225,6 +245,17 @@ fn decode_inspection_event(event: inspection::InspectionEvent) -> PeerEvent {
         cursor: StreamCursor {
             token: event.resume_token,
             event_id: event.event_id,
+        },
+    }
+}
+
+/// Converts an event of the maintenance service. An answer that was erased affects no case.
+fn decode_answer_event(event: maintenance::AnswerEvent) -> PeerEvent {
+    PeerEvent {
+        affected: (!event.vin.is_empty()).then_some(AffectedCases::Vin(event.vin)),
+        cursor: StreamCursor {
+            token: event.resume_token,
+            ..StreamCursor::default()
         },
     }
 }

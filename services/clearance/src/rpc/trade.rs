@@ -62,7 +62,7 @@ impl TradeHandlers {
         self.papers
             .add_sales(caller, std::slice::from_mut(&mut car))
             .await?;
-        self.papers.review_papers_of_car(caller, &mut car).await;
+        Box::pin(self.papers.review_papers_of_car(caller, &mut car)).await;
         Ok(Response::new(cars::encode_car(car, true)))
     }
 }

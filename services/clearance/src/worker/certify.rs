@@ -19,11 +19,10 @@ use crate::cases::store::restored_copy::find_hold;
 use crate::cases::store::work::ClaimedCase;
 use crate::certificates::error::IssuerError;
 use crate::certificates::service::Certificates;
-use crate::certificates::service::issue::SigningRequest;
+use crate::certificates::service::issue::{ApprovedCar, SigningRequest};
 use crate::certificates::store::issue::PendingCertificate;
 use crate::domain::cases::decision::ChangeAfterDecision;
 use crate::domain::cases::ground::Ground;
-use crate::domain::cases::judgement::Approval;
 use crate::domain::cases::{Case, Event, State};
 use crate::error::Error;
 use crate::metrics;
@@ -34,18 +33,18 @@ use crate::restored::hold_after_loss;
 pub(super) struct CertifiableCase {
     pub(super) claim: CaseClaim,
     pub(super) tracked: TrackedCase,
-    pub(super) approval: Approval,
+    pub(super) approved: ApprovedCar,
     pub(super) expires_at: OffsetDateTime,
 }
 
 impl CertifiableCase {
     /// `None` if another caller has changed the case, so that it is no longer LICENSED.
-    fn new(claim: CaseClaim, tracked: TrackedCase, approval: Approval) -> Option<Self> {
+    fn new(claim: CaseClaim, tracked: TrackedCase, approved: ApprovedCar) -> Option<Self> {
         let expires_at = tracked.case.certificate_expiry()?;
         (tracked.case.state == State::Licensed).then_some(Self {
             claim,
             tracked,
-            approval,
+            approved,
             expires_at,
         })
     }
@@ -134,9 +133,9 @@ impl Worker {
             .iter()
             .map(|certifiable| certifiable.claim.clone())
             .collect();
-        let mut approvals: BTreeMap<Uuid, Approval> = batch
+        let mut approvals: BTreeMap<Uuid, ApprovedCar> = batch
             .iter()
-            .map(|certifiable| (certifiable.claim.id, certifiable.approval.clone()))
+            .map(|certifiable| (certifiable.claim.id, certifiable.approved.clone()))
             .collect();
         let is_single_case = batch.len() == 1;
 
@@ -164,8 +163,8 @@ impl Worker {
                 });
 
                 for (claim, tracked) in reloaded {
-                    let certifiable = approvals.remove(&claim.id).and_then(|approval| {
-                        CertifiableCase::new(claim.clone(), tracked, approval)
+                    let certifiable = approvals.remove(&claim.id).and_then(|approved| {
+                        CertifiableCase::new(claim.clone(), tracked, approved)
                     });
                     let Some(certifiable) = certifiable else {
                         processed += self.finish_claim(&claim, Ok(false)).await;
@@ -230,8 +229,8 @@ impl Worker {
             };
 
             match stored {
-                Ok(StoredStanding::Approved(tracked, approval)) => {
-                    let certifiable = CertifiableCase::new(claim.clone(), tracked, approval);
+                Ok(StoredStanding::Approved(tracked, approved)) => {
+                    let certifiable = CertifiableCase::new(claim.clone(), tracked, approved);
                     checked.push((claim, Ok(certifiable)));
                 }
                 Ok(StoredStanding::HeldByClock(tracked)) => {
@@ -262,7 +261,7 @@ impl Worker {
             .iter()
             .map(|certifiable| SigningRequest {
                 case: &certifiable.tracked.case,
-                approval: &certifiable.approval,
+                approved: &certifiable.approved,
                 expires_at: certifiable.expires_at,
             })
             .collect();

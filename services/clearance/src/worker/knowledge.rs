@@ -108,7 +108,7 @@ pub(crate) async fn watch_knowledge(worker: Worker) {
             if knowledge.is_too_old() && warnings.should_log() {
                 tracing::error!(
                     seconds,
-                    "clearance cannot follow the registry, the inspections or the rules, so it renews no status list"
+                    "clearance cannot follow the registry, the inspections, the repair records or the rules, so it renews no status list"
                 );
             }
 

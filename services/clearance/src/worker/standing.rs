@@ -10,10 +10,10 @@ use crate::cases::store::AuditEvent;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::work::{CaseUpdate, ClaimAction};
+use crate::certificates::service::issue::ApprovedCar;
 use crate::domain::cases::calendar::GuardedTime;
 use crate::domain::cases::decision::{ChangeAfterDecision, ENGINE};
 use crate::domain::cases::journal::{StepKind, StepOutcome};
-use crate::domain::cases::judgement::Approval;
 use crate::domain::cases::{Case, Event, State, correction};
 use crate::domain::certificates::certificate::CertificateState;
 use crate::domain::certificates::standing::{Standing, StandingInput, find_standing};
@@ -22,7 +22,7 @@ use crate::error::Error;
 /// What is left to do for a case whose standing is stored.
 pub(super) enum StoredStanding {
     /// Nothing stands against the car, so a licensed one gets its certificate.
-    Approved(TrackedCase, Approval),
+    Approved(TrackedCase, ApprovedCar),
     /// The case waits until the clock can be trusted.
     HeldByClock(TrackedCase),
     Done,
@@ -33,7 +33,7 @@ impl Worker {
         &self,
         claim: &CaseClaim,
         mut tracked: TrackedCase,
-        mut judged: JudgedCase,
+        judged: JudgedCase,
         certificate: Option<&CertificateState>,
         time: GuardedTime,
     ) -> Result<StoredStanding, Error> {
@@ -45,7 +45,7 @@ impl Worker {
         let approval = judged.judgement.approve(&tracked.case).ok();
         if approval.is_some()
             && matches!(tracked.case.state, State::Ready | State::Licensed)
-            && let Some(evidence) = judged.take_update(&tracked.case)
+            && let Some(evidence) = judged.find_update(&tracked.case)
         {
             tracked = self
                 .store_updated_decision(claim, tracked, evidence)
@@ -66,7 +66,19 @@ impl Worker {
                     self.record_inspection_to_confirm(claim, case, to_confirm)
                         .await?;
                 }
-                return Ok(StoredStanding::Approved(tracked, approval));
+                let is_to_certify = case.state == State::Licensed;
+                let current_decision = is_to_certify
+                    .then(|| {
+                        self.judge
+                            .build_current_decision(&claim.tenant, case, &judged)
+                    })
+                    .flatten()
+                    .map(Box::new);
+                let approved = ApprovedCar {
+                    approval,
+                    current_decision,
+                };
+                return Ok(StoredStanding::Approved(tracked, approved));
             }
             (Standing::Reopen(change), _) => self.reopen_case(claim, case, &change).await?,
             (Standing::Suspend(change), _) => self.suspend_case(claim, case, &change).await?,
@@ -177,17 +189,24 @@ impl Worker {
             .collect();
         let packs = pack_versions.join(" ");
 
-        let steps = [
-            (StepKind::Registry, ""),
-            (StepKind::Inspection, ""),
-            (StepKind::Reconciliation, ""),
-            (StepKind::Rules, packs.as_str()),
-        ];
+        let has_new_answers = case
+            .decision
+            .as_ref()
+            .is_some_and(|decision| evidence.has_answers_unknown_to(decision));
+        let steps: Vec<StepKind> = StepKind::ALL
+            .into_iter()
+            .filter(|kind| *kind != StepKind::Maintenance || has_new_answers)
+            .collect();
 
         case.decision_records
             .record_compliance(evidence.compliance.clone());
         let mut outputs = Vec::with_capacity(steps.len());
-        for (kind, source_version) in steps {
+        for kind in steps {
+            let source_version = if kind == StepKind::Rules {
+                packs.as_str()
+            } else {
+                ""
+            };
             let input = evidence.input_json(kind, case);
             let output = evidence.output_json(kind).to_owned();
             let entry = self.build_journal_entry(

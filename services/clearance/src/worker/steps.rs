@@ -19,6 +19,7 @@ use crate::domain::cases::journal::{StepKind, StepOutcome};
 use crate::domain::cases::reconcile::reconcile_sources;
 use crate::domain::cases::sandbox::{self, ForcedState};
 use crate::error::Error;
+use crate::peers::CarToLookUp;
 
 /// Concurrent evaluations for one tenant. The rules service records concurrent ones in one commit.
 const MAX_CONCURRENT_EVALUATIONS: usize = 32;
@@ -136,16 +137,19 @@ impl Worker {
                     .collect(),
             },
             StepKind::Maintenance => {
+                let stored_answers = match self.peers.find_stored_answers(tenant, &vins()).await {
+                    Ok(stored_answers) => stored_answers,
+                    Err(error) => {
+                        let wait = |_| wait_for_peer("maintenance", &error);
+                        return cases.iter().map(wait).collect();
+                    }
+                };
+
                 let mut lookups = Vec::with_capacity(cases.len());
-                for progress in cases {
+                for (progress, stored) in cases.iter().zip(&stored_answers) {
                     lookups.push(
-                        self.look_up_maintenance(
-                            tenant,
-                            progress.case(),
-                            &progress.evidence,
-                            histories,
-                        )
-                        .boxed(),
+                        self.look_up_maintenance(tenant, progress, stored, histories)
+                            .boxed(),
                     );
                 }
                 // No limit applies here: only the maintenance service knows how much load its sources can take.
@@ -186,18 +190,20 @@ impl Worker {
         }
     }
 
-    /// Looks up the car's maintenance records. The case waits if the maintenance service or its source is down. Nothing is looked
-    /// up for a car that the registry does not know.
+    /// Looks up the car's maintenance records, and adds what the `stored` answers know besides. The
+    /// case waits if the maintenance service or its source is down. Nothing is looked up for a car
+    /// that the registry does not know.
     async fn look_up_maintenance(
         &self,
         tenant: &Tenant,
-        case: &Case,
-        evidence: &EvidenceSet,
+        progress: &CaseInProgress,
+        stored: &[String],
         histories: &ScreeningRecords,
     ) -> StepResult {
-        let gathered = &evidence.gathered;
+        let (case, gathered) = (progress.case(), &progress.evidence.gathered);
+        let to_output = |records| StepOutput::Maintenance(Box::new(records));
         if gathered.vehicle.is_none() {
-            return StepResult::from_lookup(None, StepOutput::Maintenance, String::new());
+            return StepResult::from_lookup(None, to_output, String::new());
         }
 
         let car_history = match self
@@ -212,20 +218,28 @@ impl Worker {
                 return StepResult::Wait(WaitReason::new("clearance", message));
             }
         };
-        match self
+        let car = CarToLookUp {
+            case,
+            gathered,
+            history: &car_history,
+        };
+        let mut records = match self.peers.look_up_maintenance(tenant, car).await {
+            Ok(records) if records.is_outage() => {
+                return StepResult::Wait(WaitReason::for_records(&records));
+            }
+            Ok(records) => records,
+            Err(error) => return wait_for_peer("maintenance", &error),
+        };
+
+        if let Err(error) = self
             .peers
-            .look_up_maintenance(tenant, case, gathered, &car_history)
+            .add_stored_answers(tenant, car, stored, &mut records)
             .await
         {
-            Ok(history) if history.is_outage() => {
-                StepResult::Wait(WaitReason::for_records(&history))
-            }
-            Ok(history) => {
-                let pinned = format!("{} ({})", history.outcome, history.freshness);
-                StepResult::from_lookup(Some(history), StepOutput::Maintenance, pinned)
-            }
-            Err(error) => wait_for_peer("maintenance", &error),
+            return wait_for_peer("maintenance", &error);
         }
+        let pinned = format!("{} ({})", records.outcome, records.freshness);
+        StepResult::from_lookup(Some(records), to_output, pinned)
     }
 }
 

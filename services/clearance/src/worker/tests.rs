@@ -18,6 +18,7 @@ use crate::cases::error::CaseError;
 use crate::cases::store::case::TrackedCase;
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::{AuditEvent, CaseChange, ChangeContext};
+use crate::certificates::service::issue::ApprovedCar;
 use crate::certificates::store::IssuedCertificate;
 use crate::certificates::store::tests::issued_certificate;
 use crate::config::Config;
@@ -120,7 +121,10 @@ async fn a_case_whose_certificate_cannot_be_created_waits_until_its_lease_ends()
     let batch = vec![CertifiableCase {
         claim,
         tracked,
-        approval: judgement.approve(&undecided).unwrap(),
+        approved: ApprovedCar {
+            approval: judgement.approve(&undecided).unwrap(),
+            current_decision: None,
+        },
         expires_at: noon() + Duration::DAY,
     }];
     assert_eq!(worker.issue_batch_or_individually(batch).await, 0);

@@ -28,6 +28,8 @@ pub(crate) struct ScriptedAnswers {
     /// The rest of the inspection service's answer about a car.
     pub(crate) other_reports: inspection::BatchFindInspectionsResult,
     pub(crate) history: maintenance::History,
+    /// The answers that other lookups have stored, each with a content id of its source.
+    pub(crate) stored_histories: Vec<maintenance::History>,
     pub(crate) verdicts: Vec<destinations::MarketVerdict>,
     /// The market's verdict for applications from this date on.
     pub(crate) begins: Option<(&'static str, destinations::MarketVerdict)>,
@@ -58,6 +60,7 @@ pub(crate) struct MockPeers {
     peers: Peers,
     pub(crate) registry: Faults,
     pub(crate) inspection: Faults,
+    pub(crate) maintenance: Faults,
     pub(crate) destinations: Faults,
 }
 
@@ -68,6 +71,7 @@ impl MockPeers {
             inspection: Some(passed_inspection(vin)),
             other_reports: inspection::BatchFindInspectionsResult::default(),
             history: consistent_history(vin),
+            stored_histories: Vec::new(),
             verdicts: vec![permitting_verdict("CN-EXPORT"), permitting_verdict("KZ")],
             banned_registration: None,
             begins: None,
@@ -84,6 +88,7 @@ impl MockPeers {
         let plain = || Channel::from_service(fake.clone());
         let (to_registry, registry) = faults::channel(plain());
         let (to_inspection, inspection) = faults::channel(plain());
+        let (to_maintenance, maintenance) = faults::channel(plain());
         let (to_destinations, destinations) = faults::channel(plain());
         // Faults affect only the requests for a case; event streams continue.
         let with_faults = |faulty: Channel| {
@@ -95,7 +100,7 @@ impl MockPeers {
         let peers = Peers {
             registry: with_faults(to_registry),
             inspection: with_faults(to_inspection),
-            maintenance: plain(),
+            maintenance: with_faults(to_maintenance),
             destinations: with_faults(to_destinations),
         };
         let mock_peers = Self {
@@ -103,6 +108,7 @@ impl MockPeers {
             peers: peers.clone(),
             registry,
             inspection,
+            maintenance,
             destinations,
         };
         (mock_peers, peers)
@@ -222,6 +228,49 @@ impl Service<http::Request<Body>> for FakePeer {
                 "LookupHistory" => {
                     respond_unary(request, move |_: maintenance::LookupHistoryRequest| {
                         Ok(script.lock().unwrap().history.clone())
+                    })
+                    .await
+                }
+                "BatchFindAnswers" => {
+                    respond_unary(
+                        request,
+                        move |message: maintenance::BatchFindAnswersRequest| {
+                            let script = script.lock().unwrap();
+                            let stored = script.stored_histories.iter();
+                            let content_ids = stored
+                                .map(|history| history.sources[0].content_id.clone())
+                                .collect();
+                            Ok(maintenance::BatchFindAnswersResponse {
+                                results: vec![
+                                    maintenance::StoredAnswers { content_ids };
+                                    message.vins.len()
+                                ],
+                            })
+                        },
+                    )
+                    .await
+                }
+                "ReadStoredHistories" => {
+                    respond_unary(
+                        request,
+                        move |_: maintenance::ReadStoredHistoriesRequest| {
+                            let histories = script.lock().unwrap().stored_histories.clone();
+                            Ok(maintenance::ReadStoredHistoriesResponse { histories })
+                        },
+                    )
+                    .await
+                }
+                "WatchAnswers" => {
+                    respond_streaming(request, move |message: maintenance::WatchAnswersRequest| {
+                        let script = script.lock().unwrap();
+                        let stored = script.stored_histories.iter();
+                        let vins: Vec<String> = stored.map(|history| history.vin.clone()).collect();
+                        let event =
+                            |(resume_token, vin)| maintenance::AnswerEvent { vin, resume_token };
+                        events_after(&vins, &message.resume_token)
+                            .into_iter()
+                            .map(event)
+                            .collect()
                     })
                     .await
                 }

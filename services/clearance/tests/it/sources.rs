@@ -1,12 +1,11 @@
 //! Decisions, certificates and verifications say who stands behind each fact and step.
 
-use sqlx::types::Json;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::sources::{DecidedBy, Recorder};
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_certificate::sources::Level;
 use tongguan_certificate::{Certificate, Compared, Statement};
-use tongguan_storage::{Database, execute, on};
+use tongguan_storage::{Database, execute};
 use tongguan_testkit::on_every_database;
 
 use crate::test_env::{CUSTOMS, OFFICER, TestEnv, date, licence_request};
@@ -18,7 +17,7 @@ on_every_database! { tongguan_clearance::migrations();
     question_settled_by_an_officer_records_the_officers_role,
     amended_value_is_no_longer_attested_or_compared,
     amended_certificate_has_the_mileage_and_the_body_of_todays_report,
-    certificate_that_an_earlier_release_amended_omits_a_changed_mileage,
+    certificate_that_an_earlier_release_amended_omits_what_it_cannot_establish,
 }
 
 const BODY: &str = "某某机动车检测有限公司";
@@ -275,6 +274,8 @@ async fn amended_certificate_has_the_mileage_and_the_body_of_todays_report(db: D
     assert!(prints_mileage(&first, 61));
     assert!(prints_mileage(&amended, 78) && !prints_mileage(&amended, 61));
 
+    assert!(amended.demands[0].text.contains(OTHER_BODY) && !amended.html.contains(BODY));
+
     let sources = amended.sources.unwrap();
     assert_eq!(first.sources.unwrap().attested[0].name, BODY);
     assert_eq!(sources.attested[0].name, OTHER_BODY);
@@ -292,27 +293,18 @@ async fn amended_certificate_has_the_mileage_and_the_body_of_todays_report(db: D
     );
 }
 
-async fn certificate_that_an_earlier_release_amended_omits_a_changed_mileage(db: Database) {
-    const READ: &str = "select body from certificates where id = $1";
-    const WRITE: &str = "update certificates set body = $1 where id = $2";
+async fn certificate_that_an_earlier_release_amended_omits_what_it_cannot_establish(db: Database) {
+    const FORGET_BASIS: &str = "update certificates set basis = null where id = $1";
     let env = TestEnv::with_database(db.clone()).await;
     let (_, amended_id) = env.amend_after_another_report().await;
     let id: uuid::Uuid = amended_id.parse().unwrap();
 
-    let mut body: Json<serde_json::Value> = on!(&db, |pool| sqlx::query_scalar(READ)
-        .bind(id)
-        .fetch_one(pool)
-        .await)
-    .unwrap();
-    body.as_object_mut().unwrap().remove("basis").unwrap();
-    execute!(&db, |pool| sqlx::query(WRITE)
-        .bind(&body)
-        .bind(id)
-        .execute(pool))
-    .unwrap();
+    execute!(&db, |pool| sqlx::query(FORGET_BASIS).bind(id).execute(pool)).unwrap();
 
     let amended = env.get_certificate(&amended_id).await;
     assert!(!prints_mileage(&amended, 61) && !prints_mileage(&amended, 78));
+    assert!(!amended.html.contains(BODY));
+    assert_eq!(amended.demands[0].level(), pb::demand::Level::NotChecked);
     assert!(
         amended
             .sources

@@ -1,5 +1,6 @@
 scan-found = found on page { $page }
 scan-found-in-text = found on page { $page }, in embedded text only
+scan-date-occurs = the date occurs on page { $page }, but not as the registration
 scan-not-found = not found
 scan-not-found-in-part = not found; { $read } of { $pages } pages read
 scan-waiting = not read yet

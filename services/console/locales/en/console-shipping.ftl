@@ -283,6 +283,7 @@ shipping-kilometres = { $number } km
 shipping-reading-disputed = An earlier reading is higher.
 shipping-reading-went-back = The odometer went back
 shipping-reading-taken-back = This reading was taken back.
+shipping-reading-settled = This reading was settled as a mistake.
 
 ## Inspectors
 

@@ -1,5 +1,6 @@
 scan-found = найдено на с. { $page }
 scan-found-in-text = найдено на с. { $page }, только во встроенном тексте
+scan-date-occurs = дата есть на с. { $page }, но не указана как дата регистрации
 scan-not-found = не найдено
 scan-not-found-in-part = не найдено; прочитано страниц: { $read } из { $pages }
 scan-waiting = ещё не прочитано

@@ -283,6 +283,7 @@ shipping-kilometres = { $number } км
 shipping-reading-disputed = Более раннее показание выше.
 shipping-reading-went-back = Показания одометра уменьшились
 shipping-reading-taken-back = Это показание было отозвано.
+shipping-reading-settled = Это показание признано ошибкой.
 
 ## Inspectors
 

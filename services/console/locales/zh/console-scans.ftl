@@ -1,5 +1,6 @@
 scan-found = 见第 { $page } 页
 scan-found-in-text = 仅见于第 { $page } 页的内嵌文字
+scan-date-occurs = 第 { $page } 页有此日期，但未标为登记日期
 scan-not-found = 未找到
 scan-not-found-in-part = 未找到（共 { $pages } 页，已识别 { $read } 页）
 scan-waiting = 等待识别

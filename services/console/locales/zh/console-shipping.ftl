@@ -283,6 +283,7 @@ shipping-kilometres = { $number } 公里
 shipping-reading-disputed = 低于此前的读数。
 shipping-reading-went-back = 里程读数出现倒退
 shipping-reading-taken-back = 该读数已被撤回。
+shipping-reading-settled = 该读数已认定为录入错误。
 
 ## Inspectors
 

@@ -17,13 +17,20 @@ pub(crate) struct SourceLine {
 
 impl Locale {
     /// Describes, line by line, where the facts of a decision come from: declared, documented or independently attested. Empty
-    /// if the gateway sent no sources that this version can read.
-    pub(crate) fn source_lines(&self, sources: Option<&api::Sources>) -> Vec<SourceLine> {
+    /// if the gateway sent no sources that this version can read. It leaves out what `demands` say on the same page.
+    pub(crate) fn source_lines(
+        &self,
+        sources: Option<&api::Sources>,
+        demands: &[api::Demand],
+    ) -> Vec<SourceLine> {
         let json = serde_json::to_value(sources).unwrap_or_default();
-        let Ok(sources) = Sources::deserialize(json) else {
+        let Ok(mut sources) = Sources::deserialize(json) else {
             return Vec::new();
         };
 
+        if !demands.is_empty() {
+            sources = sources.without_markers();
+        }
         sources
             .lines(self.language.code())
             .into_iter()

@@ -29,6 +29,8 @@ use crate::texts::text;
 const CARS: &str = "declaration:cars";
 /// The name of the button that takes a step. Its value is the method.
 const STEP: &str = "step";
+/// The notes that mean something else for each car.
+const WAIVER_NOTES: [Reason; 2] = [Reason::Waivers, Reason::Overridden];
 
 #[derive(Template)]
 #[template(path = "declaration.html")]
@@ -78,13 +80,39 @@ impl CheckedDeclaration {
             .collect()
     }
 
-    /// The reasons that tell this car from another.
-    fn list_own_reasons<'a>(&self, car: &'a Decision) -> Vec<&'a StatedReason> {
-        let reasons = car.reasons().iter();
-        reasons.filter(|reason| !self.is_common(reason)).collect()
+    /// The reasons that tell this car from another. Its statement of the demands names its conditions.
+    fn describe_own_reasons(
+        &self,
+        line: &DeclarationLine,
+        car: &Decision,
+        language: Language,
+    ) -> Vec<String> {
+        let describe = |reason: &StatedReason| {
+            // The issuer's sentence says what was waived.
+            let mut sent = line.decision.iter().flat_map(|decision| &decision.reasons);
+            match reason.known().filter(|known| WAIVER_NOTES.contains(known)) {
+                Some(known) if let Some(sent) = sent.find(|sent| sent.code == known.code()) => {
+                    StatedReason::Newer(sent.clone()).text(language).to_owned()
+                }
+                _ => reason.text(language).to_owned(),
+            }
+        };
+
+        car.reasons()
+            .iter()
+            .filter(|reason| !self.is_common(reason) && reason.known() != Some(Reason::Conditions))
+            .map(describe)
+            .collect()
     }
 
     fn is_common(&self, reason: &StatedReason) -> bool {
+        if reason
+            .known()
+            .is_some_and(|known| WAIVER_NOTES.contains(&known))
+        {
+            return false;
+        }
+
         let cars = self
             .cars
             .iter()

@@ -107,6 +107,7 @@ async fn fetch_history_of_vehicle(
     let inspected = inspections.into_iter().filter_map(|inspection| {
         Some(evidence::CarReading {
             is_taken_back: inspection.state() != inspection::State::Current,
+            is_settled: false,
             origin: ReadingOrigin::Report,
             reading: convert_inspection(inspection).reading()?,
         })

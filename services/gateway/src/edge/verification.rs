@@ -14,6 +14,7 @@ use tongguan_api::clearance::v1::sources::Recorder;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{self as pb, Side, Verdict, comparison};
 use tongguan_api::common::v1::CarFinding;
+use tongguan_border::demands::read_demands;
 use tongguan_border::headline::{read_headline, translate_warning};
 use tongguan_border::wire::read_decision;
 use tongguan_border::{Reason, Signal};
@@ -232,6 +233,10 @@ fn render_verification_result(verification: &pb::Verification, language: Languag
             "gateway-verify-destination",
             country = country
         ));
+    }
+    for line in read_demands(&verification.demands, language) {
+        let (kind, level) = (line.kind.label(language), line.level.label(language));
+        html += &html_paragraph(&format!("{kind} [{level}] {}", line.text));
     }
     for condition in &verification.conditions {
         let condition = if language == Language::Chinese {

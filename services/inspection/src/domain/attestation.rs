@@ -70,6 +70,7 @@ impl InspectionBody {
             } else {
                 AdmittedBy::OwnTenant
             },
+            is_admitted_but_unsigned: self.admitted_by_authority && !is_signed,
         }
     }
 }

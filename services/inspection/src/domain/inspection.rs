@@ -52,6 +52,9 @@ pub(crate) struct Inspection {
     /// The body as it was registered when the report was stored; `None` for reports of earlier releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) issuing_body: Option<IssuingBody>,
+    /// Tells a reader of the summary what the details hold. `None` until they are first taken out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) had_measured_values: Option<bool>,
     pub supersedes: Option<Uuid>,
     /// The inspection whose values this one was sent to confirm.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -95,6 +98,7 @@ impl Inspection {
 
     /// Removes the measurements, findings and passed items from the inspection, and returns the complete lists.
     pub(crate) fn take_details(&mut self) -> InspectionDetails {
+        self.had_measured_values = Some(self.has_measured_values());
         let not_passed = self
             .assessment
             .items
@@ -108,6 +112,14 @@ impl Inspection {
             findings: std::mem::take(&mut self.report.findings),
             items: std::mem::replace(&mut self.assessment.items, not_passed),
         }
+    }
+
+    /// True if the report has a measured value, also one that it took from an earlier test.
+    pub(crate) fn has_measured_values(&self) -> bool {
+        self.had_measured_values.unwrap_or_else(|| {
+            let mut items = self.assessment.items.iter();
+            items.any(|item| item.value.is_some())
+        })
     }
 
     /// Reverses [`Self::take_details`].

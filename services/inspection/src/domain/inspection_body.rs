@@ -211,6 +211,18 @@ impl InspectionBody {
         self.increment_version(at);
     }
 
+    /// Removes the suspension that starts on this day. False if there is none.
+    pub(crate) fn take_back_suspension(&mut self, from: PartialDate, at: OffsetDateTime) -> bool {
+        let count = self.suspensions.len();
+        self.suspensions.retain(|existing| existing.from != from);
+
+        let is_removed = self.suspensions.len() < count;
+        if is_removed {
+            self.increment_version(at);
+        }
+        is_removed
+    }
+
     /// Raises the version and sets the time of the change.
     pub(crate) fn increment_version(&mut self, at: OffsetDateTime) {
         self.version += 1;

@@ -66,5 +66,6 @@ fn to_car_reading(
         ),
         origin,
         is_taken_back: !inspection.is_current(),
+        is_settled: false,
     })
 }

@@ -115,6 +115,14 @@ impl Bodies {
                         .idempotent_request(caller, method, &request_id, &(id, suspension)),
                 )
             }
+            InspectionBodyChange::TakeBackSuspension(_) => {
+                let method = "SuspendBody";
+                (
+                    method,
+                    self.callers
+                        .idempotent_request(caller, method, &request_id, &(id, &change)),
+                )
+            }
         };
 
         if let Some(company) = caller.company_of_officer(&self.callers.config.authorities) {

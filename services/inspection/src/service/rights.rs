@@ -63,7 +63,7 @@ pub(super) fn check_officer_of_company_may_change_body(
 ) -> Result<(), Error> {
     let is_own = body.invited_by == company;
     let is_allowed = match change {
-        InspectionBodyChange::Suspend(_) => is_own,
+        InspectionBodyChange::Suspend(_) | InspectionBodyChange::TakeBackSuspension(_) => is_own,
         InspectionBodyChange::Amend { invited_by, .. } => {
             (is_own || body.invited_by.is_empty())
                 && invited_by

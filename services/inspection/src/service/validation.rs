@@ -488,6 +488,7 @@ impl ReportValidator {
             differences: Vec::new(),
             report_sha256: sha256_hex(&request.canonical),
             issuing_body: Some(checked.body.to_issuing_body(checked.signature.is_some())),
+            had_measured_values: None,
             signature: checked.signature,
             stored: stored_hashes,
             accreditations: checked.accreditations,

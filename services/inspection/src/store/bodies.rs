@@ -5,10 +5,11 @@ use std::collections::{BTreeSet, HashMap};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::types::Json;
+use tongguan_rpc::Invalid;
 use tongguan_storage::{
     self as storage, IdempotentRequest, Tx, build_query, chunks, execute, locking, on, transaction,
 };
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::anomalies::NewAnomaly;
@@ -38,6 +39,8 @@ pub(crate) enum InspectionBodyChange {
     },
     /// A suspension, or the end of one.
     Suspend(Suspension),
+    /// The suspension with this first day was a mistake, for this reason.
+    TakeBackSuspension(Suspension),
 }
 
 impl Store {
@@ -138,24 +141,26 @@ impl Store {
                     save_inspection_body(tx, &context.tenant, &body).await?;
                     append_event(tx, context, id, "BODY_UPDATED", json!({ "body": id })).await?;
                 }
-                InspectionBodyChange::Suspend(suspension) if context.by_authority => {
-                    suspend_inspection_body_in_all_tenants(
-                        tx,
-                        context,
-                        &body.organisation,
-                        suspension,
-                    )
-                    .await?;
+                InspectionBodyChange::Suspend(suspension) => {
+                    let order = Suspension {
+                        by_authority: context.by_authority,
+                        ..suspension.clone()
+                    };
+                    for (context, mut record) in
+                        lock_records_for_suspension(tx, context, body, suspension).await?
+                    {
+                        suspend_inspection_body(tx, &context, &mut record, &order).await?;
+                    }
                     body = lock_inspection_body(tx, &context.tenant, id).await?;
                 }
-                InspectionBodyChange::Suspend(suspension) => {
-                    let replaces_order = body
-                        .authority_suspensions()
-                        .any(|ordered| ordered.from == suspension.from);
-                    if replaces_order {
-                        return Err(Error::RecordedByAuthority("ordered this suspension"));
+                InspectionBodyChange::TakeBackSuspension(suspension) => {
+                    ensure_has_suspension(&body, suspension)?;
+                    for (context, mut record) in
+                        lock_records_for_suspension(tx, context, body, suspension).await?
+                    {
+                        take_back_suspension(tx, &context, &mut record, suspension).await?;
                     }
-                    suspend_inspection_body(tx, context, &mut body, suspension).await?;
+                    body = lock_inspection_body(tx, &context.tenant, id).await?;
                 }
             }
 
@@ -324,26 +329,71 @@ pub(super) async fn save_pass_streaks(
     Ok(())
 }
 
-/// Applies an authority's suspension to every tenant's record of the organisation.
-async fn suspend_inspection_body_in_all_tenants(
+/// The records of a body in which the caller may change this suspension, each with the context of
+/// its tenant. For an authority these are the organisation's records in every tenant.
+async fn lock_records_for_suspension(
     tx: &mut Tx,
     context: &ChangeContext,
-    organisation: &str,
+    body: InspectionBody,
     suspension: &Suspension,
-) -> Result<(), Error> {
-    let order = Suspension {
-        by_authority: true,
-        ..suspension.clone()
-    };
-
-    for mut record in lock_inspection_body_in_all_tenants(tx, organisation).await? {
-        let context = ChangeContext {
-            tenant: parse_column("bodies.tenant_id", &record.tenant_id)?,
-            ..context.clone()
-        };
-        suspend_inspection_body(tx, &context, &mut record.document, &order).await?;
+) -> Result<Vec<(ChangeContext, InspectionBody)>, Error> {
+    if !context.by_authority {
+        if body
+            .authority_suspensions()
+            .any(|ordered| ordered.from == suspension.from)
+        {
+            return Err(Error::RecordedByAuthority("ordered this suspension"));
+        }
+        return Ok(vec![(context.clone(), body)]);
     }
-    Ok(())
+
+    let records = lock_inspection_body_in_all_tenants(tx, &body.organisation).await?;
+    records
+        .into_iter()
+        .map(|record| {
+            let context = ChangeContext {
+                tenant: parse_column("bodies.tenant_id", &record.tenant_id)?,
+                ..context.clone()
+            };
+            Ok((context, record.document.0))
+        })
+        .collect()
+}
+
+fn ensure_has_suspension(body: &InspectionBody, wanted: &Suspension) -> Result<(), Invalid> {
+    let first_days: Vec<String> = body
+        .suspensions
+        .iter()
+        .map(|suspension| suspension.from.to_string())
+        .collect();
+    if first_days.contains(&wanted.from.to_string()) {
+        return Ok(());
+    }
+
+    let fault = if first_days.is_empty() {
+        FieldFault::unchanged("the body has no suspension to take back")
+    } else {
+        FieldFault::not_one_of(&first_days)
+    };
+    Err(Invalid::of_field("suspension.from", fault))
+}
+
+/// Removes a suspension from one tenant's record of a body, and ends the reviews that it caused.
+async fn take_back_suspension(
+    tx: &mut Tx,
+    context: &ChangeContext,
+    body: &mut InspectionBody,
+    mistaken: &Suspension,
+) -> Result<(), Error> {
+    if !body.take_back_suspension(mistaken.from, context.at) {
+        return Ok(());
+    }
+    save_inspection_body(tx, &context.tenant, body).await?;
+    let from = Some(mistaken.from);
+    reviews::sync_anomalies_with_suspensions(tx, context, body.id, &body.suspensions, from).await?;
+
+    let payload = json!({ "body": body.id, "suspension_taken_back": mistaken.from, "reason": mistaken.reason });
+    append_event(tx, context, body.id, "BODY_UPDATED", payload).await
 }
 
 /// Suspends one tenant's record of a body, and puts the reports of the period under review.
@@ -440,6 +490,6 @@ async fn flag_reports_tested_during_suspension(
         .collect();
 
     anomalies::insert_anomalies(tx, context, &new_anomalies).await?;
-    reviews::sync_anomalies_with_suspensions(tx, context, body.id, &body.suspensions).await?;
+    reviews::sync_anomalies_with_suspensions(tx, context, body.id, &body.suspensions, None).await?;
     Ok(covered)
 }

@@ -14,7 +14,7 @@ pub(super) enum DetailLevel {
 }
 
 /// Encodes an inspection for its table. The summary and the details are two parts, so that a
-/// reader can skip the details. The inspection is borrowed mutably but left unchanged.
+/// reader can skip the details.
 pub(crate) fn encode_inspection_columns(
     inspection: &mut Inspection,
 ) -> storage::Result<RecordColumns> {
@@ -38,8 +38,9 @@ pub(super) fn decode_compressed_inspection(
     let parts = Parts::unpack(packed)?;
     let mut inspection: Option<Inspection> = parts.read(0)?;
 
-    if detail_level == DetailLevel::Complete
-        && let Some(inspection) = &mut inspection
+    // A summary of version 0.7.0 or earlier does not say whether the report has measured values.
+    if let Some(inspection) = &mut inspection
+        && (detail_level == DetailLevel::Complete || inspection.had_measured_values.is_none())
         && let Some(details) = parts.read(1)?
     {
         inspection.restore_details(details);

@@ -346,6 +346,9 @@ async fn refresh_under_review_flags(
 #[derive(sqlx::FromRow)]
 struct SuspensionAnomaly {
     id: Uuid,
+    /// True if it is about the day of a correction, and not about that of the test.
+    is_of_correction: bool,
+    found_at: Instant,
     performed: String,
     #[sqlx(rename = "standing")]
     review_state: String,
@@ -353,38 +356,45 @@ struct SuspensionAnomaly {
     reviewer: String,
 }
 
-/// Brings a body's "suspended" anomalies in line with its suspensions. Dismisses an open anomaly whose test day no
+/// Brings the anomalies of a body's suspensions in line with them. Dismisses an open anomaly whose day no
 /// suspension covers any more. Reopens a dismissed one that is covered again, if the system dismissed it or an authority
 /// now orders the suspension.
+///
+/// A report that was corrected during a suspension stays under review when that ends. It is freed
+/// only if the suspension from the day `taken_back` was a mistake.
 pub(super) async fn sync_anomalies_with_suspensions(
     tx: &mut Tx,
     context: &ChangeContext,
     body: Uuid,
     suspensions: &[Suspension],
+    taken_back: Option<PartialDate>,
 ) -> storage::Result<()> {
     const READ: &str = "\
-        select a.id, i.performed, a.standing, a.by_authority, coalesce((select r.reviewer \
+        select a.id, coalesce(a.newer_kind, a.kind) = $4 as is_of_correction, a.found_at, i.performed, \
+            a.standing, a.by_authority, coalesce((select r.reviewer \
                 from anomaly_reviews r \
                 where r.tenant_id = a.tenant_id and r.anomaly_id = a.id \
                 order by r.number desc \
                 limit 1), '') as reviewer \
         from anomalies a \
         join inspections i on i.tenant_id = a.tenant_id and i.id = a.inspection_id \
-        where a.tenant_id = $1 and a.body_id = $2 and a.kind = $3";
+        where a.tenant_id = $1 and a.body_id = $2 and coalesce(a.newer_kind, a.kind) in ($3, $4)";
     const LOCK: &str = "\
         update anomalies \
         set standing = standing \
-        where tenant_id = $1 and body_id = $2 and kind = $3";
+        where tenant_id = $1 and body_id = $2 and coalesce(newer_kind, kind) in ($3, $4)";
 
     execute!(&mut *tx, |connection| sqlx::query(LOCK)
         .bind(context.tenant.as_str())
         .bind(body)
         .bind(AnomalyKind::BodySuspended.as_str())
+        .bind(AnomalyKind::CorrectedInSuspension.as_str())
         .execute(&mut **connection))?;
     let rows: Vec<SuspensionAnomaly> = on!(&mut *tx, |connection| sqlx::query_as(READ)
         .bind(context.tenant.as_str())
         .bind(body)
         .bind(AnomalyKind::BodySuspended.as_str())
+        .bind(AnomalyKind::CorrectedInSuspension.as_str())
         .fetch_all(&mut **connection)
         .await)?;
 
@@ -392,7 +402,11 @@ pub(super) async fn sync_anomalies_with_suspensions(
     let mut to_dismiss = Vec::new();
     let mut newly_ordered = Vec::new();
     for row in rows {
-        let day: PartialDate = parse_column("inspections.performed", &row.performed)?;
+        let day: PartialDate = if row.is_of_correction {
+            day_in_china(row.found_at.0).into()
+        } else {
+            parse_column("inspections.performed", &row.performed)?
+        };
         let covering = || {
             suspensions
                 .iter()
@@ -407,7 +421,9 @@ pub(super) async fn sync_anomalies_with_suspensions(
         }
 
         let may_reopen = row.reviewer == SYSTEM_REVIEWER || is_newly_ordered;
-        if row.review_state == ReviewState::Open.as_str() && !covered {
+        let may_dismiss =
+            !row.is_of_correction || taken_back.is_some_and(|from| from.first() <= day.first());
+        if row.review_state == ReviewState::Open.as_str() && !covered && may_dismiss {
             to_dismiss.push(row.id);
         } else if row.review_state == ReviewState::Dismissed.as_str() && covered && may_reopen {
             to_reopen.push(row.id);
@@ -422,7 +438,7 @@ pub(super) async fn sync_anomalies_with_suspensions(
         at: context.at,
     };
 
-    let reason = "a suspension covers the day of the test again";
+    let reason = "a suspension covers the day again";
     add_review_to_anomalies(
         tx,
         context,
@@ -430,7 +446,7 @@ pub(super) async fn sync_anomalies_with_suspensions(
         &system_review(ReviewState::Open, reason),
     )
     .await?;
-    let reason = "no suspension covers the day of the test any more";
+    let reason = "no suspension covers the day any more";
     add_review_to_anomalies(
         tx,
         context,

@@ -74,6 +74,7 @@ pub(super) fn encode_admitted_by(by_authority: bool) -> i32 {
 
 pub(super) fn encode_issuing_body(body: IssuingBody) -> pb::IssuingBody {
     pb::IssuingBody {
+        admitted_by_authority: body.is_admitted_by_authority(),
         name: body.name,
         organisation: body.organisation,
         admitted_by: encode_admitted_by(body.admitted_by == AdmittedBy::Authority),

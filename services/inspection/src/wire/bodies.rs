@@ -146,7 +146,11 @@ pub(crate) fn decode_suspension(
         request_id: key,
         id,
         etag: None,
-        change: InspectionBodyChange::Suspend(suspension),
+        change: if message.undo {
+            InspectionBodyChange::TakeBackSuspension(suspension)
+        } else {
+            InspectionBodyChange::Suspend(suspension)
+        },
     })
 }
 

@@ -103,6 +103,7 @@ pub(crate) fn encode_verdict(inspection: &Inspection, car_findings: &[CarFinding
 impl From<Inspection> for pb::Inspection {
     fn from(inspection: Inspection) -> Self {
         let verdict = encode_verdict(&inspection, &[]);
+        let has_measured_values = Some(inspection.has_measured_values());
         let items = inspection.assessment.items.into_iter();
         let differences =
             inspection
@@ -144,6 +145,7 @@ impl From<Inspection> for pb::Inspection {
             issuing_body: inspection.issuing_body.map(encode_issuing_body),
             car_findings: Vec::new(),
             findings_dismissed_because: inspection.findings_dismissed_because,
+            has_measured_values,
         }
     }
 }

@@ -18,6 +18,7 @@ on_every_database! { tongguan_inspection::migrations();
     accreditation_must_be_valid_on_the_test_date,
     report_outside_the_accredited_categories_is_refused,
     suspension_puts_reports_of_its_period_under_review,
+    suspension_that_was_a_mistake_is_taken_back_wholly,
     correction_by_a_suspended_inspection_body_is_put_under_review,
     report_is_refused_if_its_body_is_suspended_before_the_commit,
     inspection_body_update_with_a_stale_etag_is_refused,
@@ -156,6 +157,32 @@ async fn suspension_puts_reports_of_its_period_under_review(db: Database) {
         env.list_anomalies().await.len(),
         1,
         "the queue keeps what it had"
+    );
+}
+
+async fn suspension_that_was_a_mistake_is_taken_back_wholly(db: Database) {
+    let env = TestEnv::start(db).await;
+    let body = env.register_station().await;
+    let mut report = passing_report(&body, "R-1", VIN);
+    report.date = Some(date(2026, 2, 20));
+    let of_first_day = env.submit(report).await.unwrap();
+    let suspend = async |undo| {
+        let request = pb::SuspendBodyRequest {
+            undo,
+            ..suspension_request(&body.id, 20, None)
+        };
+        env.client.clone().suspend_body(env.request(request)).await
+    };
+    suspend(false).await.unwrap();
+    assert!(env.get_inspection(&of_first_day.id).await.under_review);
+
+    let restored = suspend(true).await.unwrap().into_inner();
+
+    assert_eq!(restored.suspensions, []);
+    assert!(!env.get_inspection(&of_first_day.id).await.under_review);
+    assert_eq!(
+        suspend(true).await.unwrap_err().code(),
+        Code::InvalidArgument
     );
 }
 

@@ -1,7 +1,9 @@
 //! Combines the answers of all sources into one history, with all facts needed to judge its reliability.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use aws_lc_rs::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
 use tongguan_vocabulary::{PartialDate, Vin};
@@ -48,6 +50,28 @@ pub(crate) struct SourceResponse {
 }
 
 impl SourceResponse {
+    /// Names what the answer says. It is the same whenever a source repeats its records.
+    pub(crate) fn content_id(&self) -> String {
+        const ID_BYTES: usize = 12;
+
+        let keys = self.records.iter().map(|record| record.key.as_str());
+        let damage = self.reported_damage().iter().map(|kind| kind.key());
+        let mut hash = Context::new(&SHA256);
+        for part in [self.source.as_str(), self.outcome.as_str()]
+            .into_iter()
+            .chain(keys.chain(damage).collect::<BTreeSet<_>>())
+        {
+            hash.update(part.as_bytes());
+            hash.update(b"\n");
+        }
+        hex::encode(&hash.finish().as_ref()[..ID_BYTES])
+    }
+
+    /// True if it has a record, or reports damage.
+    pub(crate) fn has_content(&self) -> bool {
+        !self.records.is_empty() || !self.reported_damage().is_empty()
+    }
+
     pub(crate) fn order(&self) -> Option<&OrderState> {
         self.provider.as_ref().map(|provider| &provider.order)
     }
@@ -201,8 +225,7 @@ pub(crate) fn assemble_history(
         .collect();
     let has_usable_records = sources.iter().any(|source| {
         let current = source.freshness.is_some() && !source.is_outdated();
-        let answer = &source.answer;
-        current && !(answer.records.is_empty() && answer.reported_damage().is_empty())
+        current && source.answer.has_content()
     });
     let outcome = Outcome::combine(&outcomes, has_usable_records);
     let fetched_at = sources

@@ -24,6 +24,7 @@ fn answer_key() -> SourceAnswerKey {
 fn request() -> FetchRequest {
     let SourceAnswerKey { tenant, vin, .. } = answer_key();
     FetchRequest {
+        is_from_clearance: false,
         tenant,
         records: RecordsRequest {
             vin,

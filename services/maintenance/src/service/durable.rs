@@ -5,7 +5,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tongguan_storage::lease::TakeoverLimit;
 
-use super::{MAX_WAIT, Service};
+use super::{MAX_WAIT, QueryOptions, Service};
 use crate::domain::history::{AnswerWithFreshness, SourceResponse};
 use crate::domain::lookup::LookupState;
 use crate::error::Error;
@@ -41,8 +41,13 @@ impl Service {
             let sources = self
                 .choose_sources(&request)
                 .unwrap_or_else(|_| request.sources.clone());
+            let options = QueryOptions {
+                default_wait: MAX_WAIT,
+                has_details: true,
+                is_from_clearance: false,
+            };
             let result = self
-                .query_sources(&claimed.tenant, request, &sources, MAX_WAIT, true)
+                .query_sources(&claimed.tenant, request, &sources, options)
                 .await?;
 
             let history = &result.view.history;

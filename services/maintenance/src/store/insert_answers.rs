@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use tongguan_storage::{
-    self as storage, Answers, GroupCommit, Instant, RecordColumns, Tx, build_query, chunks,
+    self as storage, Answers, GroupCommit, Instant, RecordColumns, Tx, build_query, chunks, outbox,
     push_list,
 };
 use tongguan_vocabulary::{Tenant, Vin};
 
+use super::ANSWER_STREAM;
 use super::purges::lock_purges_table;
 use crate::domain::history::SourceResponse;
 
@@ -24,6 +25,23 @@ pub(crate) struct NewAnswer {
     pub(super) vehicle: i64,
     /// Number of the vehicle's latest purge before the request to the source began.
     pub(super) purge: i64,
+    /// True if the followers of answers are told of it.
+    pub(super) is_announced: bool,
+}
+
+impl NewAnswer {
+    /// The event names only the answer, so that no VIN outlives a purge in the outbox.
+    fn to_event(&self) -> outbox::Event {
+        outbox::Event {
+            id: self.answer.id,
+            tenant: self.tenant.clone(),
+            stream: ANSWER_STREAM,
+            aggregate: self.answer.id.to_string(),
+            kind: "RECORDS_FOUND".to_owned(),
+            payload: serde_json::json!({}),
+            at: self.answer.fetched_at,
+        }
+    }
 }
 
 /// Inserts the answers of one group commit.
@@ -36,7 +54,7 @@ impl GroupCommit for AnswerBatchWriter {
     type Error = storage::Error;
 
     async fn run(&self, tx: &mut Tx, answers: &[NewAnswer]) -> Answers<bool, storage::Error> {
-        const INSERT: &str = "insert into answers (tenant_id, id, vin, source, consent, outcome, answer, packed, raw, fetched_at) ";
+        const INSERT: &str = "insert into answers (tenant_id, id, vin, source, consent, outcome, answer, packed, raw, fetched_at, content_id) ";
 
         let purged = check_purged_since_request(tx, answers).await?;
         let to_store: Vec<&NewAnswer> = answers
@@ -58,11 +76,19 @@ impl GroupCommit for AnswerBatchWriter {
                         .push_bind(&new.record.text)
                         .push_bind(new.record.packed.as_slice())
                         .push_bind(new.raw.as_slice())
-                        .push_bind(Instant(new.answer.fetched_at));
+                        .push_bind(Instant(new.answer.fetched_at))
+                        .push_bind(new.answer.content_id());
                 });
                 query.push(" on conflict (tenant_id, id) do nothing");
             })?;
         }
+
+        let events: Vec<outbox::Event> = to_store
+            .iter()
+            .filter(|new| new.is_announced)
+            .map(|new| new.to_event())
+            .collect();
+        outbox::append_all(tx, &events).await?;
 
         Ok(purged.into_iter().map(|purged| Ok(!purged)).collect())
     }

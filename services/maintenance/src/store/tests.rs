@@ -128,6 +128,7 @@ async fn save_answer(store: &Store, answer: &SourceResponse, raw: &[u8]) {
             answer.clone().into(),
             (record, raw.to_vec()),
             0,
+            false,
         )
         .await;
     assert!(stored.unwrap());
@@ -347,7 +348,7 @@ async fn an_answer_is_not_stored_if_its_vehicle_was_purged_since_its_request(db:
         let answer = sample_response(id, noon());
         let encoded = Store::encode_answer(&answer, b"").unwrap();
         store
-            .save_answer(&tenant(), &vin(), answer.into(), encoded, purge)
+            .save_answer(&tenant(), &vin(), answer.into(), encoded, purge, false)
             .await
             .unwrap()
     };
@@ -395,6 +396,7 @@ async fn a_purge_erases_an_answer_that_is_being_stored(db: Database) {
         raw: Vec::new(),
         vehicle: vehicle_hash(&tenant(), &vin()),
         purge: 0,
+        is_announced: false,
     };
 
     let mut storing = storage::begin(&db).await.unwrap();

@@ -101,6 +101,7 @@ fn encode_source_answer(source: &AnswerWithFreshness) -> pb::SourceAnswer {
     let provider = answer.provider.as_ref();
 
     pb::SourceAnswer {
+        content_id: source.freshness.map_or_default(|_| answer.content_id()),
         source: answer.source.clone(),
         outcome: answer.outcome.into(),
         freshness: source.freshness.map_or(0, Into::into),

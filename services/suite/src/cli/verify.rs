@@ -194,6 +194,9 @@ struct Verification {
     /// The requirements that are still to be met; absent if there are none, or the issuer was not asked.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     conditions: Vec<String>,
+    /// How the car met the four demands; absent if the issuer was not asked.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    demands: Vec<clearance::Demand>,
     /// What stands against the certificate beyond its verdict; absent if nothing does, or the issuer was not asked.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<clearance::LicenceBatchWarning>,
@@ -353,6 +356,7 @@ impl VerifyArgs {
                 .into_iter()
                 .map(|condition| print::choose_translation(condition, language))
                 .collect(),
+            demands: issuer_answer.demands,
             warnings: issuer_answer.warnings,
             decision,
             root_key: trust.root_key,

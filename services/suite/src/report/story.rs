@@ -3,6 +3,7 @@
 use serde::Deserialize;
 use tongguan_answer::format_number;
 use tongguan_api::clearance::v1::reason::Weight;
+use tongguan_border::demands::read_demands;
 use tongguan_certificate::Verdict;
 use tongguan_rules::Fact;
 
@@ -18,7 +19,7 @@ use crate::texts::text;
 const SERVICE_WIDTH: usize = 14;
 
 impl ReportFormatter<'_> {
-    /// A line for each service. `gateway_answer` is what the gateway told a marketplace about the car.
+    /// A line for each service, and the statement of the four demands. `gateway_answer` is what the gateway told a marketplace about the car.
     ///
     /// Returns `None` unless the car has a valid certificate and a consistent mileage, because the lines say so.
     pub(crate) fn tell_way_to_certificate(
@@ -94,6 +95,13 @@ impl ReportFormatter<'_> {
         let verified = text!(language, "cli-story-verified");
         self.write_step(&mut out, text!(language, "cli-label-certificate"), verified);
         self.write_step(&mut out, "", &abbreviate_paths(&issued.files));
+
+        out.extend(["\n", text!(language, "demand-heading"), "\n"]);
+        for line in read_demands(&issued.certificate.demands, language) {
+            let (kind, level) = (line.kind.label(language), line.level.label(language));
+            out.extend(["  ", kind, " [", level, "]\n"]);
+            self.write_step(&mut out, "", &line.text);
+        }
         Some(out)
     }
 

@@ -10,13 +10,16 @@ use super::surfaces::OFFICERS;
 use super::twin::Installation::{OnePerson, WithAuthority};
 use super::twin::{HIGH_KM, REASON, Start, Twin};
 use super::way::Stage::{Draft, Exited, Licensed, Ready, Used};
-use crate::platform::{AUTHORITY, INSPECTOR, mark_as_not_met, refusal_of, text, today};
+use crate::platform::{
+    AUTHORITY, INSPECTOR, OTHER_COMPANY, OWN_OFFICER, mark_as_not_met, refusal_of, text, today,
+};
 
 pub(super) fn list() -> Vec<Slip> {
     vec![
         slip!("a vehicle's data", change_colour)
             .at_each_stage()
             .leaves_changed_fact(),
+        slip!("a vehicle's data", mistype_manufacturer).made_at(Draft, &[Licensed]),
         slip!("a VIN", mistype_vin)
             .made_at(Draft, &[Ready, Licensed])
             .leaves_at(
@@ -65,22 +68,23 @@ pub(super) fn list() -> Vec<Slip> {
             .at(&[Licensed, Used, Exited]),
         slip!("an inspection body", end_accreditation).at_each_stage(),
         slip!("a body's suspension", suspend_body).at_each_stage(),
+        slip!("a body's suspension", suspend_wrong_body).at(&[Licensed]),
+        slip!("a body's suspension", replace_suspended_body)
+            .starting(Start::NotInspected)
+            .made_at(Draft, &[Licensed])
+            .leaves_accepted_report(),
+        slip!("an inspection report", swap_mileage)
+            .starting(Start::NotInspected)
+            .made_at(Draft, &[Licensed])
+            .in_short_form()
+            .leaves_accepted_report(),
         slip!("a draft of a report", draft_flood).at(&[Draft]),
         slip!("an inspection report", report_flood)
             .at_each_stage()
             .leaves_changed_fact(),
         slip!("a withdrawal of a report", withdraw_report)
             .at_each_stage()
-            .leaves_at(
-                &[Licensed],
-                &[
-                    OFFICERS,
-                    "headline.waivers",
-                    "decision.reasons[WAIVERS]",
-                    "sources.reinstatement",
-                ],
-                "the certificate names the withdrawn report, so an officer accepts the new one",
-            ),
+            .leaves_accepted_report(),
         slip!("a review of an anomaly", confirm_anomaly).at_each_stage(),
         slip!("a dismissal of findings", dismiss_flood)
             .starting(Start::Flooded)
@@ -116,6 +120,19 @@ async fn change_colour(twin: &mut Twin<'_>) {
     platform
         .change_vehicle_at(&path, "colour", json!("A"))
         .await;
+}
+
+async fn mistype_manufacturer(twin: &mut Twin<'_>) {
+    let (platform, path) = (twin.platform, twin.vehicle_path(""));
+    let right = twin.data["vehicle"]["manufacturer"].clone();
+    platform
+        .change_vehicle_at(&path, "manufacturer", json!("示例汽车制造有限公司"))
+        .await;
+    twin.go_on().await;
+    platform
+        .change_vehicle_at(&path, "manufacturer", right)
+        .await;
+    twin.amend().await;
 }
 
 /// The car was registered, inspected and sold under a wrong VIN.
@@ -272,6 +289,62 @@ async fn suspend_body(twin: &mut Twin<'_>) {
     twin.post_as(AUTHORITY, &path, suspend_until(2)).await;
 }
 
+async fn suspend_wrong_body(twin: &mut Twin<'_>) {
+    let path = format!("/v1/inspectionBodies/{}:suspend", text(&twin.body));
+    let suspension = json!({ "from": date(2026, 2, 10), "reason": REASON });
+
+    twin.post_as(AUTHORITY, &path, json!({ "suspension": suspension }))
+        .await;
+    twin.go_on().await;
+    twin.post_as(
+        AUTHORITY,
+        &path,
+        json!({ "suspension": suspension, "undo": true }),
+    )
+    .await;
+}
+
+/// The car was inspected by a body that is suspended after the certificate.
+async fn replace_suspended_body(twin: &mut Twin<'_>) {
+    let mut body = twin.data["inspection_body"].clone();
+    body["organisation"] = json!(OTHER_COMPANY);
+    body["name"] = json!("示例机动车检测有限公司");
+    let body = twin
+        .post_as(OWN_OFFICER, "/v1/inspectionBodies", json!({ "body": body }))
+        .await;
+    let mut report = twin.write_report();
+    report["body"] = body["id"].clone();
+    twin.inspect(report).await;
+    twin.go_on().await;
+
+    let path = format!("/v1/inspectionBodies/{}:suspend", text(&body["id"]));
+    let suspension =
+        json!({ "from": date(2026, 2, 1), "reason": "its rollers are not calibrated" });
+    twin.post_as(AUTHORITY, &path, json!({ "suspension": suspension }))
+        .await;
+    twin.play(Action::InspectAgain).await;
+    twin.amend().await;
+}
+
+/// The body gave the car the mileage of another one, and supersedes its report.
+async fn swap_mileage(twin: &mut Twin<'_>) {
+    const WRONG_KM: u32 = 31_000;
+
+    let right = twin.data.clone();
+    twin.set_mileage(WRONG_KM, 0);
+    twin.go_on().await;
+
+    twin.data["inspection"] = right["inspection"].clone();
+    twin.data["documents"] = right["documents"].clone();
+    twin.play(Action::SupersedeReport).await;
+    let entry = twin.find_reading(WRONG_KM).await;
+    assert_eq!(
+        refusal_of(&twin.change_entry(AUTHORITY, "settle", &entry).await),
+        ""
+    );
+    twin.amend().await;
+}
+
 async fn draft_flood(twin: &mut Twin<'_>) {
     let right = twin.write_report();
     let mut wrong = right.clone();
@@ -359,6 +432,15 @@ async fn dismiss_flood(twin: &mut Twin<'_>) {
 }
 
 impl Twin<'_> {
+    /// Officers end a suspension, and the authority amends the certificate.
+    async fn amend(&mut self) {
+        self.wait_until_change_is_noticed().await;
+        self.go_to(Licensed).await;
+        let path = self.certificate_path(":amend").await;
+        self.post_as(AUTHORITY, &path, json!({ "reason": REASON }))
+            .await;
+    }
+
     /// Settles or reopens the reading of [`Twin::record_high_reading`].
     async fn change_high_reading(&self, verb: &str) {
         let request =

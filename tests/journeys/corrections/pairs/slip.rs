@@ -152,6 +152,18 @@ impl Slip {
         self.leaves_at(&[Stage::Ready], &["headline.changedFacts"], reason)
     }
 
+    /// The car got another report after its certificate.
+    pub(super) fn leaves_accepted_report(self) -> Self {
+        let paths = &[
+            OFFICERS,
+            "headline.waivers",
+            "decision.reasons[WAIVERS]",
+            "sources.reinstatement",
+        ];
+        let reason = "the certificate names the earlier report, so an officer accepts the new one";
+        self.leaves_at(&[Stage::Licensed], paths, reason)
+    }
+
     /// The car was submitted with a ban, and the correction is in the exporter's favour.
     pub(super) fn leaves_confirmation(self) -> Self {
         let paths = &[

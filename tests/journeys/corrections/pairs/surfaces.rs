@@ -103,6 +103,7 @@ impl Twin<'_> {
                 "warnings": car["warnings"],
                 "differingFields": car["differingFields"],
                 "carFindings": car["carFindings"],
+                "demands": car["demands"],
             },
             "papers": self.summarize_papers().await,
         });
@@ -122,10 +123,13 @@ impl Twin<'_> {
             surfaces["certificate"] = certificate;
             let data_path = format!("{path}/declarationData");
             surfaces["declaration"] = self.platform.get(CUSTOMS, &data_path).await;
+            surfaces["documents"] = self.read_documents().await;
         }
 
         let mut answers = Answers(BTreeMap::new());
-        for (name, surface) in self.replace_own_numbers(&surfaces).as_object().unwrap() {
+        let surfaces: Value =
+            serde_json::from_str(&self.replace_own_numbers(&surfaces.to_string())).unwrap();
+        for (name, surface) in surfaces.as_object().unwrap() {
             answers.add(name.clone(), surface);
         }
         answers
@@ -176,7 +180,7 @@ impl Twin<'_> {
     }
 
     /// Replaces the numbers that tell this car from its twin by their names.
-    fn replace_own_numbers(&self, surfaces: &Value) -> Value {
+    pub(super) fn replace_own_numbers(&self, answer: &str) -> String {
         const TAIL: usize = 6;
 
         let engine = text(&self.data["vehicle"]["engine_number"]);
@@ -186,11 +190,10 @@ impl Twin<'_> {
             (&self.declaration_number(), "DECLARATION"),
             (&engine[engine.len() - TAIL..], "ENGINE"),
         ];
-        let replaced = numbers
+        numbers
             .into_iter()
-            .fold(surfaces.to_string(), |all, (number, name)| {
+            .fold(answer.to_owned(), |all, (number, name)| {
                 all.replace(number, name)
-            });
-        serde_json::from_str(&replaced).unwrap()
+            })
     }
 }

@@ -64,6 +64,8 @@ pub(super) fn describe_company(platform: &Platform) -> Value {
 pub(super) enum Start {
     Flawless,
     WithoutContract,
+    /// Its first submission brings its report.
+    NotInspected,
     /// Its report finds a flood.
     Flooded,
     /// The registry has a true reading above that of the report.
@@ -101,7 +103,7 @@ impl DerefMut for Twin<'_> {
 }
 
 impl<'a> Twin<'a> {
-    /// A car that is sold and inspected, and not submitted yet.
+    /// A car that is not submitted yet.
     pub(super) async fn take_on(
         platform: &'a Platform,
         installation: Installation,
@@ -135,7 +137,9 @@ impl<'a> Twin<'a> {
         if start == Start::Flooded {
             mark_as_not_met(&mut report, "history.flood");
         }
-        twin.inspect(report).await;
+        if start != Start::NotInspected {
+            twin.inspect(report).await;
+        }
         twin.create_link().await;
         twin
     }

@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 use time::OffsetDateTime;
 use tongguan_certificate::Digest;
-use tongguan_vocabulary::evidence::{CarReading, OdometerHistory, ReadingOrigin};
+use tongguan_vocabulary::evidence::{CarReading, FindingKind, OdometerHistory, ReadingOrigin};
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
@@ -105,6 +105,8 @@ pub struct CarHistory {
     pub earlier_vins: Vec<EarlierVin>,
     /// The questions that the earlier VINs raise for an authority.
     pub questions: Vec<ExportBlocker>,
+    /// The damage in those lookups of the repair records that the present decision does not cover.
+    pub later_recorded_damage: Vec<FindingKind>,
     /// True if the present exporter is not known to hold the car. Anybody can open a case for any VIN, and must learn nothing by it.
     pub is_withheld: bool,
 }

@@ -140,7 +140,8 @@ pub fn is_condition(rule: &RuleReason) -> bool {
     rule.decisive && rule.effect == RuleEffect::Require
 }
 
-fn list_conditions(reasons: &[Reason]) -> impl Iterator<Item = &RuleReason> {
+/// The requirements among the reasons that a permitted car has still to meet.
+pub fn list_conditions(reasons: &[Reason]) -> impl Iterator<Item = &RuleReason> {
     reasons
         .iter()
         .map(|reason| &reason.rule)

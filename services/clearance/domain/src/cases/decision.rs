@@ -4,19 +4,17 @@
 
 mod builder;
 mod later_changes;
+mod particulars;
+mod withheld;
 
 use std::collections::BTreeSet;
-
-use tongguan_facts::Fact;
-use tongguan_vocabulary::evidence::known_set_members;
-
-mod summary;
-mod withheld;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use time::{Date, OffsetDateTime};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::FindingKind;
+use tongguan_vocabulary::evidence::known_set_members;
 use tongguan_vocabulary::stored_text::split_named_value;
 use uuid::Uuid;
 
@@ -30,7 +28,7 @@ use super::verdict::{EvidenceOrigin, MarketOutcome, RuleEffect, RuleVerdict};
 use builder::DecisionBuilder;
 pub use later_changes::ChangeAfterDecision;
 pub(super) use later_changes::find_change_after_decision;
-pub use summary::DecisionSummary;
+pub use particulars::EvidenceParticulars;
 
 /// The decider, if no person decides.
 pub const ENGINE: &str = "engine";
@@ -144,6 +142,9 @@ pub struct Decision {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(rename = "backing")]
     pub fact_sources: Option<super::sources::FactSources>,
+    /// Empty in decisions of version 0.7.0 and earlier.
+    #[serde(default)]
+    pub particulars: EvidenceParticulars,
     /// SHA-256 over packs, facts and reconciliation, hex.
     pub inputs_sha256: String,
     /// `engine`, or the officer's subject.

@@ -104,6 +104,7 @@ impl Case {
                         reading: printed.to_reading(),
                         origin: ReadingOrigin::Printout,
                         is_taken_back: Some(printout.id) != newest,
+                        is_settled: false,
                     })
             })
             .collect()

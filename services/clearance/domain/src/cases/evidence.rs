@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use time::Date;
+use tongguan_certificate::demands::Words;
 pub use tongguan_vocabulary::evidence::{
     CarFinding, FactMap, GatheredEvidence, Inspection as InspectionEvidence, InspectionHistory,
     Maintenance as MaintenanceEvidence, Notice, Prohibition, Reading, Transfer,
@@ -85,6 +86,9 @@ pub struct RuleReason {
     /// Missing documents that would meet the requirement.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub missing_documents: Vec<String>,
+    /// The names of those documents. They come with the texts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub document_names: Option<Box<Words>>,
     /// Who can meet the requirement.
     pub cure: String,
 }
@@ -103,6 +107,23 @@ impl RuleReason {
     /// The Russian text, which then holds for every car.
     pub fn russian_without_facts(&self) -> &str {
         FactBrackets::ENGLISH.remove_facts(&self.ru)
+    }
+
+    /// A short name for a requirement: the documents that it asks for, or else its text.
+    pub fn to_name(&self) -> Words {
+        let names = self.document_names.as_deref().cloned().unwrap_or_default();
+        let or_text = |name: String, text: &str| {
+            if name.is_empty() {
+                text.to_owned()
+            } else {
+                name
+            }
+        };
+        Words {
+            en: or_text(names.en, self.english_without_facts()),
+            zh: or_text(names.zh, self.chinese_without_facts()),
+            ru: or_text(names.ru, self.russian_without_facts()),
+        }
     }
 
     /// True if the car violates a rule that prohibits its export or registration, and this rule determined the outcome.
@@ -127,6 +148,7 @@ impl RuleReason {
         self.ru = source.ru;
         self.instrument = source.instrument;
         self.url = source.url;
+        self.document_names = source.document_names;
         self.facts = source.facts;
     }
 }

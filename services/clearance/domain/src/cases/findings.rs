@@ -15,6 +15,7 @@ use super::car_history::CarHistory;
 use super::case::Case;
 use super::decision::Decision;
 use super::evidence::{CarFinding, GatheredEvidence};
+use super::ground::Ground;
 
 /// The facts that say what the repair records show.
 const RECORDED_DAMAGE: [(&str, FindingKind); 3] = [
@@ -59,8 +60,8 @@ pub fn to_blockers(findings: &[CarFinding]) -> impl Iterator<Item = ExportBlocke
     })
 }
 
-/// Everything that a reader must be told about the car of a case, one finding of each kind. `is_complete` is false if the
-/// registry or the inspection service did not answer: the damage that the decision knew then stands in.
+/// Everything that a reader must be told about the car of a case, one finding of each kind. `is_complete` is false if a
+/// service did not answer: the damage that the decision knew then stands in.
 pub fn disclose_findings(
     case: &Case,
     gathered: &GatheredEvidence,
@@ -98,17 +99,20 @@ pub fn disclose_findings(
         FindingSource::Exporter,
     ));
 
-    if let Some(decision) = &case.decision {
-        findings.extend(damage_in_repair_records(decision));
-        if !is_complete {
-            findings.extend(damage_in_fact(
-                decision.facts.get(DAMAGE_FACT),
-                FindingSource::Decision,
-            ));
-        }
-    }
+    let recorded = case
+        .decision
+        .iter()
+        .flat_map(Decision::list_recorded_damage)
+        .chain(history.later_recorded_damage.iter().copied())
+        .chain(case.list_suspending_damage());
+    findings.extend(recorded.map(|kind| CarFinding::new(kind, FindingSource::RepairRecords)));
 
     if !is_complete {
+        let decided = case.decision.as_ref();
+        findings.extend(damage_in_fact(
+            decided.and_then(|decision| decision.facts.get(DAMAGE_FACT)),
+            FindingSource::Decision,
+        ));
         findings.push(CarFinding::not_checked());
     }
     summarise_findings(findings)
@@ -140,6 +144,16 @@ pub(super) fn find_submitted_damage(case: &Case) -> Vec<CarFinding> {
 }
 
 impl Case {
+    /// The damage in the repair records for which the certificate is suspended. Erasing the records
+    /// does not end that.
+    pub(super) fn list_suspending_damage(&self) -> impl Iterator<Item = FindingKind> {
+        let grounds = self.grounds_of_suspension().iter();
+        grounds.filter_map(|ground| match ground {
+            Ground::DamageOnRecord { kind } if self.is_certified() => Some(*kind),
+            _ => None,
+        })
+    }
+
     /// SHA-256 of the files that the case had when it was first submitted with its present damage. A file that came later stays
     /// new, however often the case is submitted again.
     pub fn files_submitted_with_damage(&self) -> BTreeSet<String> {
@@ -175,6 +189,20 @@ impl Decision {
             .map(|finding| finding.kind)
             .collect()
     }
+
+    /// The damage that the repair records showed when the case was decided.
+    pub fn list_recorded_damage(&self) -> impl Iterator<Item = FindingKind> {
+        let is_total_loss = self
+            .reasons
+            .iter()
+            .any(|reason| reason.rule_id() == RECORDED_TOTAL_LOSS);
+
+        RECORDED_DAMAGE
+            .into_iter()
+            .filter(|(fact, _)| self.facts.get(*fact) == Some(&Value::Bool(true)))
+            .map(|(_, kind)| kind)
+            .chain(is_total_loss.then_some(FindingKind::TotalLoss))
+    }
 }
 
 /// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.
@@ -187,19 +215,4 @@ pub(super) fn damage_in_fact(
         .flat_map(known_set_members)
         .filter_map(|damage| FindingKind::of_damage(damage.as_str()?))
         .map(move |kind| CarFinding::new(kind, source))
-}
-
-/// The damage that the repair records showed when the case was decided.
-fn damage_in_repair_records(decision: &Decision) -> impl Iterator<Item = CarFinding> {
-    let is_total_loss = decision
-        .reasons
-        .iter()
-        .any(|reason| reason.rule_id() == RECORDED_TOTAL_LOSS);
-
-    RECORDED_DAMAGE
-        .into_iter()
-        .filter(|(fact, _)| decision.facts.get(*fact) == Some(&Value::Bool(true)))
-        .map(|(_, kind)| kind)
-        .chain(is_total_loss.then_some(FindingKind::TotalLoss))
-        .map(|kind| CarFinding::new(kind, FindingSource::RepairRecords))
 }

@@ -8,7 +8,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use time::Date;
 use tongguan_facts::Fact;
-use tongguan_vocabulary::evidence::prohibition_name_by_number;
+use tongguan_vocabulary::evidence::{FindingKind, prohibition_name_by_number};
 
 /// The beginning of the sentence of [`Ground::MissedLastDay`].
 const MISSED_LAST_DAY: &str = "the destination admits this car only if it was shipped by ";
@@ -39,6 +39,8 @@ pub enum Ground {
     InspectionReplaced { old_id: String, new_id: String },
     /// A reviewer holds the report.
     InspectionUnderReview { id: String },
+    /// A later lookup of the repair records found damage.
+    DamageOnRecord { kind: FindingKind },
 
     /// A rule of a pack, or a check of this service, objects.
     Rule { id: String, text: String },
@@ -141,6 +143,9 @@ impl fmt::Display for Ground {
             }
             Self::InspectionUnderReview { id } => {
                 write!(out, "inspection {id} is under review since the decision")
+            }
+            Self::DamageOnRecord { kind } => {
+                write!(out, "the repair records now show {}", kind.as_str())
             }
             Self::Rule { id, text } => write!(out, "{id} decides otherwise now: {text}"),
             Self::UnnamedBan => write!(out, "the rules prohibit this export now"),

@@ -9,9 +9,11 @@ mod objection;
 mod tests;
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use time::Date;
 use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::FindingKind;
 use tongguan_vocabulary::{PartialDate, Tenant};
 
 use super::blocker::BlockerKind;
@@ -22,7 +24,9 @@ use super::decision::{
     ChangeAfterDecision, Decision, DecisionInput, DecisionOutcome, DecisionResult, ENGINE, Reason,
     ReasonSeverity, decide_case, find_change_after_decision,
 };
-use super::evidence::{FactMap, GatheredEvidence, RuleReason, RulesEvaluation};
+use super::evidence::{
+    FactMap, GatheredEvidence, MaintenanceEvidence, RuleReason, RulesEvaluation,
+};
 use super::ground::Ground;
 use super::reconcile::Reconciliation;
 use super::{checks, sandbox};
@@ -101,6 +105,9 @@ pub fn judge_car(input: &JudgementInput<'_>) -> Judgement {
     };
     let removed_theft = find_removed_theft(case, &judgement.objections);
     judgement.objections.extend(removed_theft);
+    judgement
+        .objections
+        .extend(find_damage_on_record(case, gathered));
     let Some(rules) = input.rules else {
         return judgement;
     };
@@ -264,6 +271,26 @@ fn find_unconfirmed_corrections(case: &Case, changed: &ChangedValues) -> Vec<Obj
             let fact = correction.fact.clone();
             Objection::new(Weight::Authority, Ground::FavourableChange { fact })
         })
+        .collect()
+}
+
+/// Objects to damage in the repair records that the decision did not know, also where no rule minds
+/// it. Only an officer ends a suspension for such damage.
+fn find_damage_on_record(case: &Case, gathered: &GatheredEvidence) -> Vec<Objection> {
+    let Some(decision) = &case.decision else {
+        return Vec::new();
+    };
+
+    let kinds: BTreeSet<FindingKind> = gathered
+        .maintenance
+        .iter()
+        .flat_map(MaintenanceEvidence::list_damage)
+        .filter(|kind| decision.list_recorded_damage().all(|known| known != *kind))
+        .chain(case.list_suspending_damage())
+        .collect();
+    kinds
+        .into_iter()
+        .map(|kind| Objection::new(Weight::OneOfficer, Ground::DamageOnRecord { kind }))
         .collect()
 }
 

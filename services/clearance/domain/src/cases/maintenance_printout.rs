@@ -5,13 +5,15 @@ use super::document::{Document, MAINTENANCE_PRINTOUT};
 use super::evidence::{MaintenanceEvidence, Notice};
 
 /// The outcome of a look-up that no source could serve. China's rules accept it.
-const UNSUPPORTED: &str = "unsupported";
+pub(super) const UNSUPPORTED: &str = "unsupported";
 /// Code of the finding that nobody has seen the records.
 const NOT_LOOKED_UP: &str = "NOT_LOOKED_UP";
 /// The reason that this finding adds to a decision.
 pub const NOT_LOOKED_UP_REASON: &str = "MAINTENANCE-NOT-LOOKED-UP";
 /// Code of the finding that the exporter's printout stands in for the records.
 const FROM_PRINTOUT: &str = "FROM_PRINTOUT";
+/// The reason that this finding adds to a decision.
+pub(super) const FROM_PRINTOUT_REASON: &str = "MAINTENANCE-FROM-PRINTOUT";
 
 impl Case {
     /// The newest printout of the maintenance records that was not replaced.

@@ -7,17 +7,20 @@ pub enum PeerEventStream {
     Vehicles,
     /// Events of inspections and inspection bodies.
     Inspections,
+    /// New answers of the sources of repair records.
+    Answers,
 }
 
 impl PeerEventStream {
     /// All streams.
-    pub const ALL: [Self; 2] = [Self::Vehicles, Self::Inspections];
+    pub const ALL: [Self; 3] = [Self::Vehicles, Self::Inspections, Self::Answers];
 
     /// Name of the stream.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Vehicles => "vehicles",
             Self::Inspections => "inspections",
+            Self::Answers => "answers",
         }
     }
 
@@ -26,6 +29,7 @@ impl PeerEventStream {
         match self {
             Self::Vehicles => "registry",
             Self::Inspections => "inspection",
+            Self::Answers => "maintenance",
         }
     }
 }

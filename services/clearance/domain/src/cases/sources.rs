@@ -3,6 +3,7 @@
 mod attested;
 mod basis;
 mod certificate;
+mod demands;
 mod documented;
 mod headline;
 #[cfg(test)]

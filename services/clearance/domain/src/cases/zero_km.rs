@@ -1,9 +1,8 @@
 //! "0-km used cars": new cars that were registered only to be exported as used. Supervisors watch them.
 
-use super::Case;
+pub use tongguan_certificate::demands::ZERO_KM;
 
-/// Up to this mileage a car was only moved for transport and storage.
-pub const ZERO_KM: u32 = 500;
+use super::Case;
 
 /// The highest mileage that a supervisor can ask for. A trader can drive a car past [`ZERO_KM`].
 pub const MAX_WATCHED_KM: u32 = 5_000;

@@ -4,7 +4,7 @@ use time::Date;
 use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
-use super::{Batch, RecordedLicence};
+use super::{Batch, LicenceScheduleLine, RecordedLicence, build_schedule_line};
 use crate::cases::case::Licence;
 use crate::cases::state_chart::IllegalTransition;
 use crate::cases::{Case, Event, checks};
@@ -68,6 +68,24 @@ impl Batch {
                 .clone()
                 .replace_line(replaced, successor, today)
                 .is_ok()
+    }
+
+    /// Takes the values of an amended certificate's car into its line. Returns true if any changed.
+    pub fn amend_line(&mut self, case: &Case) -> bool {
+        let line = self.lines.iter_mut().find(|line| line.case == case.id);
+        let Some((line, current)) = line.zip(build_schedule_line(case)) else {
+            return false;
+        };
+
+        let amended = LicenceScheduleLine {
+            confirmation: line.confirmation,
+            letter: line.letter.clone(),
+            shipment: line.shipment.clone(),
+            ..current
+        };
+        let is_changed = amended != *line;
+        *line = amended;
+        is_changed
     }
 
     /// Lowers the licence's quantity by the cars that no longer hold it, and removes their lines.

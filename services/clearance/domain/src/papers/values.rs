@@ -9,6 +9,7 @@ use crate::cases::case::Case;
 use crate::cases::document::DocumentKind;
 use crate::cases::evidence::{GatheredEvidence, VehicleEvidence};
 use crate::cases::{State, after_sales_letter};
+use crate::licences::LicenceScheduleLine;
 use crate::trade::clauses::Clauses;
 use crate::trade::entered::{EnteredValues, PRICE, is_same_value};
 use crate::trade::kept_terms::SaleTerms;
@@ -196,6 +197,18 @@ fn add_contract_values(values: &mut Values, contract: &Contract) {
         "shipment.port_of_discharge",
         contract.port_of_discharge.as_str(),
     );
+}
+
+/// Lets the application and its annex print the line that the authority granted.
+pub fn add_licensed_line(car: &mut Car, line: &LicenceScheduleLine) {
+    let values = car
+        .licensed_values
+        .get_or_insert_with(|| car.values.clone());
+    values.set("car.brand", line.brand.as_str());
+    values.set("car.model", line.model.as_str());
+    values.set("car.manufacturer", line.manufacturer.as_str());
+    values.set_optional("car.first_registered", Some(line.first_registered));
+    values.set_optional("car.transfer_date", Some(line.transfer_pending_export));
 }
 
 /// Adds the values that the registry has about the vehicle. Inexact dates and zeros count as missing.

@@ -8,6 +8,7 @@ use tongguan_vocabulary::Tenant;
 use super::Cases;
 use super::rights::redact_case;
 use crate::domain::cases::Case;
+use crate::domain::cases::current_judgement::list_conditions;
 use crate::domain::cases::decision::Decision;
 use crate::domain::cases::evidence::{FactMap, RuleReason};
 
@@ -34,6 +35,27 @@ impl Cases {
             .buffered(MAX_CONCURRENT)
             .collect()
             .await
+    }
+
+    /// The requirements that a decision left open, with texts that hold for every car.
+    pub(crate) async fn read_conditions(
+        &self,
+        tenant: &Tenant,
+        decision: &Decision,
+    ) -> Vec<RuleReason> {
+        let mut conditions: Vec<RuleReason> = list_conditions(&decision.reasons).cloned().collect();
+        if let Err(error) = self
+            .peers
+            .add_condition_texts(tenant, decision, &mut conditions)
+            .await
+        {
+            tracing::warn!(%error, decision = %decision.id, "the conditions of a decision are shown with rule codes only");
+        }
+
+        for condition in conditions.iter_mut().filter(|rule| rule.lacks_texts()) {
+            explain_missing_text(condition, &decision.facts);
+        }
+        conditions
     }
 
     /// Adds the rule texts. If the packs are not available, each reason says so beside its codes.

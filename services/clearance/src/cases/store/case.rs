@@ -14,7 +14,7 @@ use super::case_keys::key_columns;
 use super::decision_body::restore_document_digests;
 use super::{AuditEvent, CaseStore, ChangeContext};
 use crate::cases::error::CaseError;
-use crate::domain::cases::decision::{Decision, DecisionSummary};
+use crate::domain::cases::decision::Decision;
 use crate::domain::cases::journal::JournalEntry;
 use crate::domain::cases::zero_km::NearlyNewCar;
 use crate::domain::cases::{Case, Document, State};
@@ -25,20 +25,15 @@ macro_rules! part_sql {
     (columns papers) => {
         ", case when p.packed is null then p.body end as papers, p.packed as papers_packed"
     };
-    (columns $decision:ident) => {
-        concat!(
-            ", c.journal_packed, case when d.packed is null and d.step is null then d.body end as ",
-            stringify!($decision),
-            ", coalesce(d.packed, (select s.packed from case_steps s \
-             where s.tenant_id = d.tenant_id and s.case_id = d.case_id and s.number = d.step)) as ",
-            stringify!($decision),
-            "_packed"
-        )
+    (columns decision) => {
+        ", c.journal_packed, case when d.packed is null and d.step is null then d.body end as decision, \
+         coalesce(d.packed, (select s.packed from case_steps s \
+         where s.tenant_id = d.tenant_id and s.case_id = d.case_id and s.number = d.step)) as decision_packed"
     };
     (join papers) => {
         " left join case_papers p on p.tenant_id = c.tenant_id and p.case_id = c.id"
     };
-    (join $decision:ident) => {
+    (join decision) => {
         " left join case_decisions d on d.tenant_id = c.tenant_id and d.case_id = c.id"
     };
 }
@@ -65,10 +60,10 @@ const SELECT_CASE: &str = read!(papers, decision; "c.tenant_id = $1 and c.id = $
 const SELECT_WITH_DOCUMENTS: &str = read!(papers);
 /// Reads cases without decisions, journals and documents.
 pub(super) const SELECT_WITHOUT_PARTS: &str = read!();
-/// Reads claimed cases with what most of their work needs: the documents until the licence, and [`DecisionSummary`] after a decision.
+/// Reads claimed cases with what most of their work needs: the documents until the licence, and the decision once it permits.
 pub(super) const SELECT_CLAIMED: &str = read!(
     papers if "c.state in ('SUBMITTED', 'GATHERING', 'PARKED', 'READY')",
-    stated if "c.state in ('READY', 'LICENSED', 'CERTIFIED', 'RESERVED', 'EXITED')"
+    decision if "c.state in ('READY', 'LICENSED', 'CERTIFIED', 'RESERVED', 'EXITED')"
 );
 
 /// The rows of a case. A body written before migration 0103 contains documents and decision itself.
@@ -88,12 +83,6 @@ pub(super) struct CaseRow {
     decision: Option<Json<Option<Decision>>>,
     #[sqlx(default)]
     decision_packed: Option<Packed<Option<Decision>>>,
-    #[sqlx(default)]
-    #[sqlx(rename = "stated")]
-    summary: Option<Json<Option<DecisionSummary>>>,
-    #[sqlx(default)]
-    #[sqlx(rename = "stated_packed")]
-    summary_packed: Option<Packed<Option<DecisionSummary>>>,
 }
 
 /// A case without documents and decision, from the column that contains it: text or packed.
@@ -136,11 +125,7 @@ impl CaseRow {
             case.documents = documents;
         }
 
-        let decision_summary = decode_record(self.summary, self.summary_packed)
-            .map(|column| column.map(|decision| decision.0));
-        if let Some(decision) =
-            decode_record(self.decision, self.decision_packed).or(decision_summary)
-        {
+        if let Some(decision) = decode_record(self.decision, self.decision_packed) {
             parts.decision = decision_id(decision.as_ref());
             case.decision = decision;
         }

@@ -42,7 +42,11 @@ impl WorkQueue {
         tenant: &Tenant,
         feed: PeerEventStream,
     ) -> Result<()> {
-        const CONFIRM: &str = "update followed set confirmations = confirmations + 1 where tenant_id = $1 and feed = $2";
+        const CONFIRM: &str = "
+            insert into followed (tenant_id, feed, position)
+            values ($1, $2, '')
+            on conflict (tenant_id, feed) do update
+            set confirmations = followed.confirmations + 1";
         execute!(&self.db, |pool| sqlx::query(CONFIRM)
             .bind(tenant.as_str())
             .bind(feed.name())
@@ -239,13 +243,14 @@ impl CaseStore {
 pub(crate) async fn subscribe_tenant_to_peers(tx: &mut Tx, tenant: &Tenant) -> Result<()> {
     const INSERT: &str = "
         insert into followed (tenant_id, feed, position)
-        values ($1, $2, ''), ($1, $3, '')
+        values ($1, $2, ''), ($1, $3, ''), ($1, $4, '')
         on conflict (tenant_id, feed) do nothing";
-    let [vehicles, inspections] = PeerEventStream::ALL.map(PeerEventStream::name);
+    let [vehicles, inspections, answers] = PeerEventStream::ALL.map(PeerEventStream::name);
     execute!(&mut *tx, |connection| sqlx::query(INSERT)
         .bind(tenant.as_str())
         .bind(vehicles)
         .bind(inspections)
+        .bind(answers)
         .execute(&mut **connection))?;
     Ok(())
 }

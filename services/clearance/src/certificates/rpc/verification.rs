@@ -44,11 +44,10 @@ pub(crate) async fn verify_certificate(
             .await;
     }
     service.add_background(&mut verified);
+    service.add_conditions(&mut verified).await;
 
-    let conditions = service.read_conditions(&mut verified).await;
     Ok(wire::encode_verification(
         verified,
-        conditions,
         token_warning,
         &service.config.contact,
     ))

@@ -7,13 +7,13 @@ use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
-use super::issue::SigningRequest;
+use super::issue::{ApprovedCar, SigningRequest};
 use super::requests::AmendRequest;
+use super::standing::CertifiedCar;
 use crate::cases::store::AuditEvent;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::calendar::end_of_day_in_china;
 use crate::domain::cases::judgement::StaleJudgement;
-use crate::domain::cases::sources::Basis;
 use crate::domain::cases::{Case, Event};
 use crate::domain::certificates::amendment::{AmendingOfficer, amend_case};
 use crate::error::Error;
@@ -104,7 +104,12 @@ impl Certificates {
             &hashed_fields,
         );
 
-        let approved = self.approve_with_current_decision(caller, id).await?;
+        let car = self.judge_usable_certificate(caller, id).await?;
+        let approval = car
+            .as_ref()
+            .map(CertifiedCar::find_approval)
+            .transpose()?
+            .flatten();
         let old = self.get_certificate(caller, id).await?;
         if let Err(refusal) = old.state.supersede(id) {
             // A repeated request finds the old certificate superseded, and its own answer stored.
@@ -113,26 +118,31 @@ impl Certificates {
         }
         let mut case = self.cases.get_case(caller, old.case).await?;
         case.ensure_allows(Event::Amend)?;
-        let (approval, current_decision) = approved.ok_or(StaleJudgement)?;
+        let approval = approval.ok_or(StaleJudgement)?;
 
         let officer = self.amending_officer(caller);
         amend_case(&approval, &mut case, &officer)?;
         correct_licence(&mut case);
-        // Only this copy of the case, from which the certificate is made, gets today's evidence.
+        // Only this copy of the case, from which the certificate is made, gets the new last day.
         if let Some(decision) = &mut case.decision {
-            if let Some(current) = current_decision {
-                decision.adopt_evidence_of(current);
-            }
             decision.ship_by = decision.ship_by.into_iter().chain(approval.ship_by()).min();
         }
         let expires_at = choose_expiry(&case, old.expires_at, valid_until, context.at)?;
 
+        let current_decision = car.and_then(|car| car.judged).and_then(|judged| {
+            self.judge
+                .build_current_decision(&caller.tenant, &case, &judged)
+        });
+        let approved = ApprovedCar {
+            approval: approval.clone(),
+            current_decision: current_decision.map(Box::new),
+        };
         let request = SigningRequest {
             case: &case,
-            approval: &approval,
+            approved: &approved,
             expires_at,
         };
-        let mut signed = self
+        let signed = self
             .sign_certificates(&[request])
             .await?
             .pop()
@@ -140,11 +150,6 @@ impl Certificates {
             .ok_or_else(|| {
                 tongguan_storage::Error::corrupt("cases.body", "no certificate can be made of it")
             })?;
-        signed.issued.basis = case
-            .decision
-            .as_ref()
-            .map(Basis::from_decision)
-            .map(Box::new);
         let log = self.issuer.log_head().await?;
 
         let change = |stored_case: &mut Case| {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_access::Caller;
+use tongguan_border::demands::list_notes;
 use tongguan_border::headline::read_headline;
 use tongguan_border::{
     BorderFacts, CarMatch, IssuerReach, Occasion, Progress, Reason, Side, Verdict, is_mistyped_vin,
@@ -12,9 +13,8 @@ use tongguan_vocabulary::Tenant;
 use tongguan_vocabulary::evidence::FindingKind;
 
 use super::Certificates;
-use super::conditions::has_conditions;
 use super::reservations::find_own_reservation;
-use super::sources::accepts_test;
+use super::sources::{Background, accepts_test};
 use super::standing::CertifiedCar;
 use crate::cases::error::CaseError;
 use crate::cases::service::judge::car_history::HistoryUse;
@@ -131,34 +131,47 @@ impl Certificates {
         let mut cars = Box::pin(self.apply_and_store_standings(caller, cars)).await?;
         self.add_trust_in_state(&caller.tenant, &mut cars).await?;
         self.add_findings(&caller.tenant, &mut cars).await;
+
+        // Together, so that the cars wait only once if the rules service is down.
+        let readings = cars.iter_mut().map(|car| async move {
+            car.conditions = self
+                .read_conditions(&caller.tenant, &car.case, car.current.as_ref())
+                .await;
+        });
+        futures::future::join_all(readings).await;
         Ok(cars)
     }
 
-    /// The facts about a judged car that an officer of customs checks before its export.
+    /// The facts about a judged car that an officer of customs checks before its export, and the
+    /// background of its certificate.
     pub(super) fn gather_border_facts(
         &self,
         caller: &Caller,
         car: &CertifiedCar,
         comparisons: &[Comparison],
         is_test_requested: bool,
-    ) -> Result<BorderFacts, Error> {
+    ) -> Result<(BorderFacts, Option<Background>), Error> {
         let issued = &car.issued;
         let signed = Certificate::from_cose(&issued.cose)?;
-        let background = self.derive_background(&caller.tenant, &car.case, issued, signed.record());
+        let mut background =
+            self.derive_background(&caller.tenant, &car.case, issued, signed.record())?;
         let accepts_test = accepts_test(is_test_requested, Some(caller), &caller.tenant);
 
         let mut remarks = car.list_remarks();
-        if let Some(background) = background.as_ref().filter(|_| !accepts_test) {
-            remarks.extend(background.list_test_refusals());
+        if let Some(background) = &mut background {
+            background.add_conditions(car.conditions.clone());
+            remarks.extend(list_notes(&background.basis.demands));
+            if !accepts_test {
+                remarks.extend(background.list_test_refusals());
+            }
         }
-        let headline = background.map_or_else(
+        let headline = background.as_ref().map_or_else(
             || read_headline(None, issued.simulated),
-            |background| background.headline,
+            |background| background.headline.clone(),
         );
         remarks.extend(list_reasons_of_caveats(&car.list_caveats()));
         remarks.extend((!headline.waivers.is_empty()).then_some(Reason::Waivers));
-        let has_conditions = has_conditions(car.current.as_ref(), car.case.decision.as_ref());
-        remarks.extend(has_conditions.then_some(Reason::Conditions));
+        remarks.extend((!car.conditions.is_empty()).then_some(Reason::Conditions));
 
         let is_own_reservation =
             find_own_reservation(issued, &caller.tenant, caller, &self.config.authorities)
@@ -210,7 +223,7 @@ impl Certificates {
         for finding in &car.findings {
             facts.add_finding(finding.kind);
         }
-        Ok(facts)
+        Ok((facts, background))
     }
 
     /// Notes for each judged car of one tenant whether its stored state may lack a theft or a ban.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use tongguan_access::Caller;
 use tongguan_border::{BorderFacts, Reason, is_mistyped_vin};
-use tongguan_certificate::{Certificate, Comparison, Condition, SeenOnCar};
+use tongguan_certificate::{Comparison, SeenOnCar};
 use uuid::Uuid;
 
 use super::requests::CheckRequest;
@@ -25,7 +25,6 @@ pub(crate) struct CustomsCheckResult {
     pub(crate) issued: IssuedCertificate,
     pub(crate) comparisons: Vec<Comparison>,
     pub(crate) background: Option<Background>,
-    pub(crate) conditions: Vec<Condition>,
     pub(crate) caveats: Caveats,
     pub(crate) facts: BorderFacts,
     /// The RPCs that the certificate allows this caller, without those that need an override reason.
@@ -63,13 +62,9 @@ impl Certificates {
             .await?;
         (car.issued.car, car.issued.border) = (compared.car, compared.border);
 
-        let signed = Certificate::from_cose(&car.issued.cose)?;
-        let background = self.derive_background(tenant, &car.case, &car.issued, signed.record());
-        let facts = self.gather_border_facts(caller, &car, &comparisons, accepts_test)?;
+        let (facts, background) =
+            self.gather_border_facts(caller, &car, &comparisons, accepts_test)?;
         let caveats = car.list_caveats();
-        let conditions = self
-            .list_conditions(tenant, car.current.as_ref(), car.case.decision)
-            .await;
         let issued = car.issued;
 
         let mut next = list_next_rpcs(&issued, caller);
@@ -87,7 +82,6 @@ impl Certificates {
             issued,
             comparisons,
             background,
-            conditions,
             caveats,
             facts,
             next,

@@ -8,71 +8,41 @@ use uuid::Uuid;
 
 use super::Certificates;
 use crate::certificates::store::IssuedCertificate;
-use crate::domain::cases::current_judgement::{CurrentJudgement, is_condition};
+use crate::domain::cases::Case;
+use crate::domain::cases::current_judgement::CurrentJudgement;
 use crate::domain::cases::evidence::RuleReason;
-use crate::domain::cases::{Case, Decision};
 use crate::domain::certificates::caveats::Caveats;
 use crate::error::Error;
 
 impl Certificates {
-    /// The rules behind the conditions of the case with this id, under today's rules. A decision
-    /// stores only codes, so this may ask the destinations service for the texts.
-    pub(super) async fn read_condition_rules(
+    /// The conditions of the current judgement, or else those of the decision. A decision stores
+    /// only codes, so this may ask the destinations service for the texts.
+    pub(super) async fn read_conditions(
         &self,
         tenant: &Tenant,
-        case_id: Uuid,
-    ) -> Result<Vec<RuleReason>, Error> {
-        let current = self
-            .case_store
-            .find_current_judgement(tenant, case_id)
-            .await?;
-        let case = self.case_store.find_case(tenant, case_id).await?;
-        let decision = case.and_then(|case| case.decision);
-        let of_decision = self.list_condition_rules(tenant, None, decision).await;
-        let Some(CurrentJudgement { mut conditions, .. }) = current else {
-            return Ok(of_decision);
+        case: &Case,
+        current: Option<&CurrentJudgement>,
+    ) -> Vec<RuleReason> {
+        let of_decision = match &case.decision {
+            Some(decision) => self.cases.read_conditions(tenant, decision).await,
+            None => Vec::new(),
+        };
+        let Some(current) = current else {
+            return of_decision;
         };
 
-        // A current judgement stores no Russian.
-        for condition in &mut conditions {
-            if let Some(same) = of_decision.iter().find(|rule| rule.en == condition.en) {
+        // A stored judgement has no Russian.
+        let mut conditions = current.conditions.clone();
+        for condition in conditions.iter_mut().filter(|rule| rule.ru.is_empty()) {
+            let english = condition.english_without_facts();
+            if let Some(same) = of_decision
+                .iter()
+                .find(|rule| rule.english_without_facts() == english)
+            {
                 condition.ru.clone_from(&same.ru);
             }
         }
-        Ok(conditions)
-    }
-
-    /// The conditions of the current judgement, or else those of the decision.
-    pub(super) async fn list_conditions(
-        &self,
-        tenant: &Tenant,
-        current: Option<&CurrentJudgement>,
-        decision: Option<Decision>,
-    ) -> Vec<Condition> {
-        let rules = self.list_condition_rules(tenant, current, decision).await;
-        rules.iter().map(to_condition).collect()
-    }
-
-    async fn list_condition_rules(
-        &self,
-        tenant: &Tenant,
-        current: Option<&CurrentJudgement>,
-        decision: Option<Decision>,
-    ) -> Vec<RuleReason> {
-        if let Some(current) = current {
-            return current.conditions.clone();
-        }
-
-        let Some(mut decision) = decision else {
-            return Vec::new();
-        };
-        decision.reasons.retain(|reason| is_condition(&reason.rule));
-        self.cases.add_rule_texts(tenant, &mut decision).await;
-        decision
-            .reasons
-            .into_iter()
-            .map(|reason| reason.rule)
-            .collect()
+        conditions
     }
 
     /// For each case whose certificate is unused, the declaration that has used its licence; empty if none has.
@@ -144,21 +114,6 @@ impl Certificates {
             }
             None => Ok(Caveats::default()),
         }
-    }
-}
-
-/// True if [`Certificates::list_conditions`] has any. It asks no peer.
-pub(super) fn has_conditions(
-    current: Option<&CurrentJudgement>,
-    decision: Option<&Decision>,
-) -> bool {
-    match (current, decision) {
-        (Some(current), _) => !current.conditions.is_empty(),
-        (None, Some(decision)) => decision
-            .reasons
-            .iter()
-            .any(|reason| is_condition(&reason.rule)),
-        (None, None) => false,
     }
 }
 

@@ -9,14 +9,16 @@ use tongguan_certificate::record::{
     self, Compared, EvidenceKind, Outcome as SignedOutcome, PackRef, StatusRef, Vehicle,
 };
 use tongguan_certificate::{Digest, Record, Salt, Signer as _};
+use uuid::Uuid;
 
 use super::Certificates;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::SavedCertificate;
 use crate::certificates::keys::IssuerKey;
-use crate::certificates::store::{IssuedCertificate, SignedCertificate};
-use crate::domain::cases::decision::RulePackReference;
+use crate::certificates::store::{IssuedCertificate, PackedBasis, SignedCertificate};
+use crate::domain::cases::decision::{EvidenceReference, RulePackReference};
 use crate::domain::cases::judgement::Approval;
+use crate::domain::cases::sources::Basis;
 use crate::domain::cases::verdict::{EvidenceOrigin, MarketOutcome};
 use crate::domain::cases::{Case, Decision, Event};
 use crate::domain::certificates::car::{BorderRecord, CarComparison};
@@ -24,11 +26,40 @@ use crate::domain::certificates::certificate::CertificateState;
 use crate::error::Error;
 use crate::failpoints::with_fail_points;
 
+/// The result of the judgement from which a certificate is made.
+#[derive(Clone)]
+pub(crate) struct ApprovedCar {
+    pub(crate) approval: Approval,
+    /// The decision that the judged evidence would get; `None` if that evidence is still the one
+    /// of the decision in force.
+    pub(crate) current_decision: Option<Box<Decision>>,
+}
+
 /// A certificate to sign.
 pub(crate) struct SigningRequest<'a> {
     pub(crate) case: &'a Case,
-    pub(crate) approval: &'a Approval,
+    pub(crate) approved: &'a ApprovedCar,
     pub(crate) expires_at: OffsetDateTime,
+}
+
+impl SigningRequest<'_> {
+    /// The decision whose facts the certificate states.
+    fn choose_evidence<'a>(&'a self, decided: &'a Decision) -> &'a Decision {
+        self.approved.current_decision.as_deref().unwrap_or(decided)
+    }
+
+    fn pack_basis(&self) -> tongguan_storage::Result<Option<PackedBasis>> {
+        let decided = self.case.decision.as_ref();
+        decided
+            .map(|decided| {
+                PackedBasis::pack(&Basis::new(
+                    self.case,
+                    decided,
+                    self.choose_evidence(decided),
+                ))
+            })
+            .transpose()
+    }
 }
 
 impl Certificates {
@@ -61,11 +92,16 @@ impl Certificates {
         let certificates =
             with_fail_points!("sign", self.issuer.keys.issuer.run_signing(sign).await)?;
 
+        let bases: Vec<_> = requests
+            .iter()
+            .map(SigningRequest::pack_basis)
+            .collect::<Result<_, _>>()?;
+
         Ok(certificates
             .into_iter()
-            .zip(requests)
+            .zip(requests.iter().zip(bases))
             .zip(first_status_index..)
-            .map(|((certificate, request), status_index)| {
+            .map(|((certificate, (request, basis)), status_index)| {
                 let certificate = certificate?;
                 let record = certificate.record();
                 // The store fills in the log index and the envelope when it appends the certificate to the log, and the record
@@ -84,7 +120,7 @@ impl Certificates {
                     car: CarComparison::default(),
                     arrival: None,
                     border: BorderRecord::default(),
-                    basis: None,
+                    basis,
                 };
                 Some(SignedCertificate {
                     issued,
@@ -104,10 +140,10 @@ impl Certificates {
     ) -> Result<Record, Error> {
         let SigningRequest {
             case,
-            approval,
+            approved,
             expires_at,
         } = *request;
-        approval.ensure_covers(case)?;
+        approved.approval.ensure_covers(case)?;
 
         let missing = |what| tongguan_storage::Error::corrupt("cases.body", what);
         let decision = case
@@ -122,6 +158,7 @@ impl Certificates {
             .first_registered
             .ok_or_else(|| missing("no first registration"))?;
 
+        let evidence = request.choose_evidence(decision);
         let (list, index) = self.issuer.locate_status_index(status_index);
         let outcome = if decision.by_override {
             SignedOutcome::PermittedByOverride
@@ -142,6 +179,7 @@ impl Certificates {
             expires_at: expires_at.into(),
             simulated: self.issuer.simulated
                 || decision.simulated
+                || evidence.simulated
                 || licence.is_some_and(|licence| licence.simulated),
             vehicle: Vehicle {
                 vin: case.vin,
@@ -165,13 +203,13 @@ impl Certificates {
             },
             exporter: case.exporter.code.clone(),
             licence_number: licence.map(|licence| sanitise_and_truncate(&licence.number, 40)),
-            compared: decision
+            compared: evidence
                 .fact_sources
                 .iter()
                 .flat_map(|fact_sources| &fact_sources.compared)
                 .filter_map(|field| parse_compared_field(field))
                 .collect(),
-            evidence: to_evidence_references(decision),
+            evidence: to_evidence_references(decision.id, &evidence.evidence),
             status: StatusRef { list, index },
         };
 
@@ -248,15 +286,18 @@ fn to_pack_reference(pack: Option<&RulePackReference>) -> PackRef {
 }
 
 /// The ids of the decision and of its evidence, as many as a certificate can hold.
-fn to_evidence_references(decision: &Decision) -> BTreeSet<record::Evidence> {
+fn to_evidence_references(
+    decision_id: Uuid,
+    evidence: &[EvidenceReference],
+) -> BTreeSet<record::Evidence> {
     const MAX_REFERENCES: usize = 12;
     const MAX_ID_LENGTH: usize = 64;
 
     let mut references = vec![record::Evidence {
         kind: EvidenceKind::Decision,
-        id: decision.id.to_string(),
+        id: decision_id.to_string(),
     }];
-    for evidence in &decision.evidence {
+    for evidence in evidence {
         let kind = match evidence.kind {
             EvidenceOrigin::Registry => EvidenceKind::Registry,
             EvidenceOrigin::Inspection => EvidenceKind::Inspection,

@@ -39,7 +39,7 @@ impl Certificates {
         }
 
         let case = match self.cases.get_case(caller, issued.case).await {
-            Ok(case) => Some(self.cases.present_case(caller, case).await),
+            Ok(case) => Some(case),
             // A caller may see a certificate without its case.
             Err(error) if let Some(CaseError::NotFound { .. }) = error.downcast_ref() => None,
             Err(error) => return Err(error),
@@ -83,7 +83,7 @@ impl Certificates {
         exporter_latin_name: String,
     ) -> Result<Vec<u8>, Error> {
         let certificate = Certificate::from_cose(&issued.cose)?;
-        let background = self.derive_background(tenant, case, issued, certificate.record());
+        let background = self.read_stored_background(tenant, case, issued).await?;
         let mut details = self
             .read_print_details(tenant, issued, Some(case), background.as_ref())
             .await?;
@@ -101,8 +101,8 @@ impl Certificates {
     ) -> Result<PrintDetails<'static>, Error> {
         let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
         let limit = case.and_then(Case::certificate_limit);
-
-        let rules = self.read_condition_rules(tenant, issued.case).await?;
+        let rules = background.map_or(&[][..], |background| &background.conditions);
+        let basis = background.map(|background| &background.basis);
 
         let destination = Certificate::from_cose(&issued.cose)?.record().destination;
         let reads_russian = Language::for_papers_to(destination.as_str()) == Language::Russian;
@@ -117,13 +117,14 @@ impl Certificates {
         Ok(PrintDetails {
             headline: background
                 .map(|background| background.headline.clone().revoked_if(is_revoked)),
-            sources: background.map(|background| background.sources.clone()),
+            sources: basis.map(|basis| basis.sources.clone()),
+            demands: basis.map(|basis| basis.demands.clone()),
             conditions: rules.iter().map(to_condition).collect(),
             // Findings are printed also for a caller who may see the certificate without its case.
             findings: self.read_findings(tenant, issued.case).await,
-            odometer_km: case
-                .and(background)
-                .and_then(|background| background.odometer_km),
+            odometer_km: basis
+                .and_then(|basis| basis.demands.usage.odometer_km)
+                .map(u64::from),
             last_day_set_by: limit.map_or_default(ExpiryLimit::printed_label),
             contact: self.config.contact.clone(),
             verification_page: self.config.verification_page.clone(),

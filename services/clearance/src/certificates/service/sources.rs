@@ -1,4 +1,4 @@
-//! Reads the sources and the headline of a certificate, and signs the sources as a statement.
+//! Reads the basis and the headline of a certificate, and signs the sources as a statement.
 //!
 //! The sources of the facts come from the certificate's basis. Use and exit come later, so they are read from the case.
 
@@ -10,22 +10,31 @@ use tongguan_vocabulary::Tenant;
 
 use super::Certificates;
 use crate::certificates::store::IssuedCertificate;
-use crate::domain::cases::Case;
+use crate::domain::cases::current_judgement::CurrentJudgement;
+use crate::domain::cases::evidence::RuleReason;
 use crate::domain::cases::sources::{self, Basis};
+use crate::domain::cases::{Case, State};
 use crate::error::Error;
 
 /// What the issuer knows about a certificate beyond its signed record.
 #[derive(Debug, Clone)]
 pub(crate) struct Background {
     pub(crate) headline: Headline,
-    pub(crate) sources: Sources,
+    /// Its sources also say who recorded the licence, the use and the exit.
+    pub(crate) basis: Basis,
+    /// The requirements that the car has still to meet. Empty until they are added.
+    pub(crate) conditions: Vec<RuleReason>,
     pub(crate) exporter_name: String,
-    pub(super) odometer_km: Option<u64>,
     /// True if it is a test certificate only because its issuer was simulated.
     is_test_of_issuer: bool,
 }
 
 impl Background {
+    pub(super) fn add_conditions(&mut self, conditions: Vec<RuleReason>) {
+        self.basis.name_conditions(&conditions);
+        self.conditions = conditions;
+    }
+
     /// The reasons for which a caller who accepts no test certificate stops this one.
     pub(super) fn list_test_refusals(&self) -> Vec<Reason> {
         let is_test = self.headline.kind == HeadlineKind::Test;
@@ -52,37 +61,94 @@ impl Certificates {
         caller: &Caller,
         issued: &IssuedCertificate,
     ) -> Result<Option<Background>, Error> {
-        let certificate = Certificate::from_cose(&issued.cose)?;
         let tenant = &caller.tenant;
-        let case = self.case_store.find_case(tenant, issued.case).await?;
-        Ok(case
-            .and_then(|case| self.derive_background(tenant, &case, issued, certificate.record())))
+        match self.case_store.find_case(tenant, issued.case).await? {
+            Some(case) => self.read_stored_background(tenant, &case, issued).await,
+            None => Ok(None),
+        }
     }
 
-    /// The background of a certificate of this case; `None` if the case has no decision.
-    pub(crate) fn derive_background(
+    /// Like [`Certificates::read_background`], with the conditions that the worker last stored.
+    pub(super) async fn read_stored_background(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        issued: &IssuedCertificate,
+    ) -> Result<Option<Background>, Error> {
+        let current = self
+            .case_store
+            .find_current_judgement(tenant, case.id)
+            .await?;
+        self.read_background(tenant, case, issued, current.as_ref())
+            .await
+    }
+
+    /// The background of a certificate with its conditions.
+    pub(crate) async fn read_background(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        issued: &IssuedCertificate,
+        current: Option<&CurrentJudgement>,
+    ) -> Result<Option<Background>, Error> {
+        let signed = Certificate::from_cose(&issued.cose)?;
+        let mut background = self.derive_background(tenant, case, issued, signed.record())?;
+        if let Some(background) = &mut background {
+            background.add_conditions(self.read_conditions(tenant, case, current).await);
+        }
+        Ok(background)
+    }
+
+    /// The basis of a car with its conditions: that of its latest certificate, unless the case has
+    /// gone back to the steps before one.
+    pub(crate) async fn read_basis_of_car(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        latest: Option<&IssuedCertificate>,
+        current: Option<&CurrentJudgement>,
+    ) -> Result<Option<Basis>, Error> {
+        let awaits_certificate =
+            case.can_be_submitted() || matches!(case.state, State::Ready | State::Licensed);
+        let mut basis = match latest {
+            _ if awaits_certificate => Basis::before_certificate(case),
+            Some(issued) => {
+                issued.read_basis(case, Certificate::from_cose(&issued.cose)?.record())?
+            }
+            None => None,
+        };
+
+        if let Some(basis) = &mut basis {
+            basis.name_conditions(&self.read_conditions(tenant, case, current).await);
+        }
+        Ok(basis)
+    }
+
+    /// The background of a certificate without its conditions; `None` if the case has no decision.
+    pub(super) fn derive_background(
         &self,
         tenant: &Tenant,
         case: &Case,
         issued: &IssuedCertificate,
         record: &Record,
-    ) -> Option<Background> {
+    ) -> Result<Option<Background>, Error> {
         let in_authority = self.config.authorities.contains(tenant) && !tenant.is_sandbox();
-        let stored_basis = issued.basis.as_deref().cloned();
-        let basis = stored_basis.or_else(|| Basis::derive(case, record))?;
-        let odometer_km = basis.odometer_km;
-        let sources = sources::certificate_sources(case, record, basis, in_authority)?;
+        let is_real_issuer = !self.issuer.simulated;
 
-        let headline =
-            sources::certificate_headline(tenant, case, record, &sources, !self.issuer.simulated);
-
-        Some(Background {
-            exporter_name: case.exporter.name.clone(),
-            is_test_of_issuer: headline.kind == HeadlineKind::Test && !case.is_test(tenant),
-            headline,
-            sources,
-            odometer_km,
-        })
+        let complete = |mut basis: Basis| {
+            basis.sources =
+                sources::certificate_sources(case, record, basis.sources, in_authority)?;
+            let headline =
+                sources::certificate_headline(tenant, case, record, &basis.sources, is_real_issuer);
+            Some(Background {
+                exporter_name: case.exporter.name.clone(),
+                is_test_of_issuer: headline.kind == HeadlineKind::Test && !case.is_test(tenant),
+                headline,
+                basis,
+                conditions: Vec::new(),
+            })
+        };
+        Ok(issued.read_basis(case, record)?.and_then(complete))
     }
 
     /// Signs the sources with the issuer's current key.

@@ -17,12 +17,12 @@ use crate::cases::service::judge::judging::JudgedCase;
 use crate::cases::store::AuditEvent;
 use crate::certificates::error::CertificateError;
 use crate::certificates::store::IssuedCertificate;
+use crate::domain::cases::Case;
 use crate::domain::cases::calendar::GuardedTime;
 use crate::domain::cases::current_judgement::CurrentJudgement;
 use crate::domain::cases::decision::ChangeAfterDecision;
-use crate::domain::cases::evidence::CarFinding;
+use crate::domain::cases::evidence::{CarFinding, RuleReason};
 use crate::domain::cases::judgement::Approval;
-use crate::domain::cases::{Case, Decision};
 use crate::domain::certificates::caveats::Caveats;
 use crate::domain::certificates::standing::{self, Standing, StandingInput, find_standing};
 use crate::error::Error;
@@ -43,7 +43,9 @@ pub(crate) struct CertifiedCar {
     /// Why its stored state may be outdated. `None` until [`Certificates::add_trust_in_state`] has looked.
     pub(crate) distrust: Option<Reason>,
     licence_used_for: String,
-    judged: Option<Arc<JudgedCase>>,
+    /// Empty until the car is judged for customs.
+    pub(super) conditions: Vec<RuleReason>,
+    pub(super) judged: Option<Arc<JudgedCase>>,
     standing: Standing,
 }
 
@@ -63,6 +65,7 @@ impl CertifiedCar {
             findings: Vec::new(),
             distrust: None,
             licence_used_for: String::new(),
+            conditions: Vec::new(),
             judged: None,
             standing: Standing::Holds,
         }
@@ -277,26 +280,8 @@ impl Certificates {
         }
     }
 
-    /// Like [`Certificates::approve_or_suspend`], with the decision that the car would get today.
-    /// That is `None` if the evidence is still that of the case's decision.
-    pub(super) async fn approve_with_current_decision(
-        &self,
-        caller: &Caller,
-        id: Uuid,
-    ) -> Result<Option<(Approval, Option<Decision>)>, Error> {
-        let Some(car) = self.judge_usable_certificate(caller, id).await? else {
-            return Ok(None);
-        };
-
-        let decision = car.judged.as_ref().and_then(|judged| {
-            self.judge
-                .build_current_decision(&caller.tenant, &car.case, judged)
-        });
-        Ok(car.find_approval()?.map(|approval| (approval, decision)))
-    }
-
     /// Judges the car of a certificate, and stores its standing. `None` if the certificate was not usable.
-    async fn judge_usable_certificate(
+    pub(super) async fn judge_usable_certificate(
         &self,
         caller: &Caller,
         id: Uuid,

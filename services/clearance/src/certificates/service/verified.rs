@@ -7,7 +7,8 @@ use futures::StreamExt as _;
 use time::OffsetDateTime;
 use tongguan_access::Caller;
 use tongguan_border::Reason as BorderReason;
-use tongguan_certificate::{Condition, Live, Report, SeenOnCar, Side, VerifyOptions};
+use tongguan_border::demands::list_notes;
+use tongguan_certificate::{Live, Report, SeenOnCar, Side, VerifyOptions};
 use tongguan_rpc::Tasks;
 use tongguan_vocabulary::{Clock, Country, Tenant};
 use uuid::Uuid;
@@ -306,16 +307,26 @@ impl Verifications {
             return;
         };
 
-        verified.background =
-            self.certificates
-                .derive_background(tenant, &car.case, &car.issued, record);
         verified.caveats = car.list_caveats();
         verified.findings.clone_from(&car.findings);
         verified.remarks = car.list_remarks();
-        if let Some(background) = &verified.background
-            && !verified.accepts_test
+        match self
+            .certificates
+            .derive_background(tenant, &car.case, &car.issued, record)
         {
-            verified.remarks.extend(background.list_test_refusals());
+            Ok(background) => verified.background = background,
+            Err(error) => {
+                tracing::warn!(%error, "the basis of a certificate could not be read");
+                verified.remarks.push(BorderReason::NotChecked);
+            }
+        }
+        if let Some(background) = &verified.background {
+            verified
+                .remarks
+                .extend(list_notes(&background.basis.demands));
+            if !verified.accepts_test {
+                verified.remarks.extend(background.list_test_refusals());
+            }
         }
         if verified.caveats.is_stopped() {
             verified.alerts.push(CertificateAlert::OpenDifference);
@@ -325,14 +336,18 @@ impl Verifications {
         }
     }
 
-    /// The requirements that the car of a genuine certificate has still to meet.
-    pub(crate) async fn read_conditions(&self, verified: &mut Verification) -> Vec<Condition> {
-        let (Some((tenant, _)), Some(car)) = (&verified.case, verified.car.take()) else {
-            return Vec::new();
-        };
-        self.certificates
-            .list_conditions(tenant, car.current.as_ref(), car.case.decision)
-            .await
+    /// Adds to the background the requirements that the car has still to meet.
+    pub(crate) async fn add_conditions(&self, verified: &mut Verification) {
+        if let (Some((tenant, _)), Some(car), Some(background)) =
+            (&verified.case, &verified.car, &mut verified.background)
+        {
+            let current = car.current.as_ref();
+            background.add_conditions(
+                self.certificates
+                    .read_conditions(tenant, &car.case, current)
+                    .await,
+            );
+        }
     }
 
     /// Verifies many texts on all cores, and keeps their order.

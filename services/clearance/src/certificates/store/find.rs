@@ -12,7 +12,7 @@ use crate::licences::store::numbers::MAX_CASES;
 
 /// Reads the issued certificates of the cases whose ids follow.
 pub(super) const READ_ISSUED_OF_CASES: &str = "
-    select body, cose
+    select body, cose, basis
     from certificates
     where state not in ('PREPARED', 'DISCARDED') and case_id in (";
 

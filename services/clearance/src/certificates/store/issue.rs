@@ -33,6 +33,7 @@ use crate::domain::cases::case::PermissionObstacle;
 use crate::domain::cases::{blocker, stop_order};
 use crate::error::Error;
 use crate::failpoints::transaction;
+use crate::licences::store::{read_batch, save_batch};
 
 /// A certificate about to be issued. Its case was read under the claim and is already changed.
 pub(crate) struct PendingCertificate {
@@ -138,7 +139,7 @@ impl CertificateStore {
         })
     }
 
-    /// Issues a certificate that supersedes another, and updates its case.
+    /// Issues a certificate that supersedes another, and updates its case and its line of the licence.
     pub(crate) async fn replace_certificate(
         &self,
         idempotency: &IdempotentRequest,
@@ -176,6 +177,13 @@ impl CertificateStore {
             // The event is about the new certificate.
             let _ = save_certificate(tx, context, &superseded).await?;
             write_case(tx, context, &mut tracked, event, None).await?;
+
+            if let Some(id) = tracked.case.batch
+                && let Some(mut batch) = read_batch(tx, &context.tenant, id, true).await?
+                && batch.amend_line(&tracked.case)
+            {
+                save_batch(tx, context, &mut batch).await?;
+            }
 
             let mut issued = [(&context.tenant, &mut signed)];
             log_and_store_certificates(tx, context.at, &mut issued, log).await?;

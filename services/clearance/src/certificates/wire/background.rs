@@ -1,8 +1,10 @@
-//! Encodes the headline, the sources and the conditions of a certificate as protobuf.
+//! Encodes the headline, the sources, the demands and the conditions of a certificate as protobuf.
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::headline::Kind;
-use tongguan_certificate::Condition;
+use tongguan_border::Decision;
+use tongguan_border::demands::{add_particulars, encode_demands};
+use tongguan_border::wire::encode_decision;
 use tongguan_language::headline::{Headline, HeadlineKind};
 
 use crate::cases::wire::encode_sources;
@@ -13,24 +15,40 @@ use crate::certificates::service::sources::Background;
 pub(crate) struct EncodedBackground {
     pub(crate) headline: Option<pb::Headline>,
     pub(crate) sources: Option<pb::Sources>,
+    pub(crate) demands: Vec<pb::Demand>,
+    pub(crate) conditions: Vec<pb::Condition>,
 }
 
-pub(crate) fn encode_background(background: Option<Background>) -> EncodedBackground {
-    let Some(background) = background else {
-        return EncodedBackground::default();
-    };
+pub(crate) fn encode_background(background: Option<&Background>) -> EncodedBackground {
+    background.map_or_default(|background| EncodedBackground {
+        headline: Some(encode_headline(background.headline.clone())),
+        sources: Some(encode_sources(background.basis.sources.clone())),
+        demands: encode_demands(&background.basis.demands),
+        conditions: background
+            .conditions
+            .iter()
+            .map(|rule| pb::Condition {
+                en: rule.english_without_facts().to_owned(),
+                zh: rule.chinese_without_facts().to_owned(),
+            })
+            .collect(),
+    })
+}
 
-    EncodedBackground {
-        headline: Some(encode_headline(background.headline)),
-        sources: Some(encode_sources(background.sources)),
+/// Encodes the decision about one car, with notes that say what they mean for it.
+pub(super) fn encode_decision_about_car(
+    decision: &Decision,
+    background: Option<&Background>,
+) -> pb::BorderDecision {
+    let mut encoded = encode_decision(decision);
+    if let Some(background) = background {
+        add_particulars(
+            &mut encoded,
+            &background.basis.demands,
+            &background.headline,
+        );
     }
-}
-
-pub(super) fn encode_conditions(conditions: Vec<Condition>) -> Vec<pb::Condition> {
-    conditions
-        .into_iter()
-        .map(|Condition { en, zh }| pb::Condition { en, zh })
-        .collect()
+    encoded
 }
 
 pub(crate) fn encode_headline(headline: Headline) -> pb::Headline {

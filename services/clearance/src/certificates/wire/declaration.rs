@@ -2,11 +2,13 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_border::declaration::{LineDecision, Stage, Step};
+use tongguan_border::demands::encode_demands;
 use tongguan_border::wire::{encode_comparisons, encode_decision};
 use tongguan_cars::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::{FieldFault, half_width};
 
+use super::background::encode_decision_about_car;
 use super::exits::MAX_PORT_CHARS;
 use super::verified::{decode_observed_values, normalise_scanned_code};
 use super::warnings::{encode_caveat, warn_of_other_exit};
@@ -266,11 +268,13 @@ fn encode_licence(batch: Batch) -> Option<pb::DeclaredLicence> {
 
 fn encode_line(line: DeclarationLine, decided: &LineDecision) -> pb::DeclarationLine {
     let issued = line.issued.as_ref();
+    let background = line.background.as_ref();
     let caveats = list_reasons_of_caveats(&line.caveats).into_iter();
     pb::DeclarationLine {
         row: line.row.map(|row| row as u32),
         vin: text_or_empty(line.vin),
-        decision: Some(encode_decision(&decided.decision)),
+        decision: Some(encode_decision_about_car(&decided.decision, background)),
+        demands: background.map_or_default(|background| encode_demands(&background.basis.demands)),
         state: encode_stage(decided.stage).into(),
         certificate_id: text_or_empty(issued.map(|issued| issued.id)),
         certificate_state: issued

@@ -10,13 +10,13 @@ use tongguan_border::wire::{
 use tongguan_border::{BorderFacts, NextCall, ShipDecision, decide_at_border, list_facts_of_lines};
 use tongguan_cars::evidence::encode_findings;
 use tongguan_certificate::verify::Outcome as CheckOutcome;
-use tongguan_certificate::{Condition, Reason, Report, SeenOnCar, Side, Verdict};
+use tongguan_certificate::{Reason, Report, SeenOnCar, Side, Verdict};
 use tongguan_meters::count_answer;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 
 use super::alerts::{VerificationOutcome, encode_alerts};
-use super::background::{encode_background, encode_conditions, encode_headline};
+use super::background::{encode_background, encode_decision_about_car, encode_headline};
 use super::next_step;
 use crate::certificates::service::requests::{ArrivalRequest, ManifestRequest};
 use crate::certificates::service::verified::{
@@ -218,7 +218,6 @@ fn summarise_verification(verified: &Verification) -> VerificationOutcome {
 
 pub(crate) fn encode_verification(
     verified: Verification,
-    conditions: Vec<Condition>,
     token_warning: Option<pb::LicenceBatchWarning>,
     issuer_contact: &str,
 ) -> pb::Verification {
@@ -229,7 +228,7 @@ pub(crate) fn encode_verification(
             .as_ref()
             .map(|background| &background.exporter_name),
     );
-    let background = encode_background(verified.background);
+    let background = encode_background(verified.background.as_ref());
     let report = verified.report;
     let online = report.freshness.asked_online;
     let compared = encode_comparisons(&report.comparisons);
@@ -257,7 +256,8 @@ pub(crate) fn encode_verification(
         car_findings: encode_findings(verified.findings),
         headline: background.headline,
         sources: background.sources,
-        conditions: encode_conditions(conditions),
+        demands: background.demands,
+        conditions: background.conditions,
         reservation: verified
             .id
             .zip(verified.own_reservation)
@@ -296,7 +296,10 @@ pub(crate) fn encode_verification(
     next_call
         .map_or("", NextCall::name)
         .clone_into(&mut response.next_call);
-    response.decision = Some(encode_decision(&decision));
+    response.decision = Some(encode_decision_about_car(
+        &decision,
+        verified.background.as_ref(),
+    ));
     response
 }
 

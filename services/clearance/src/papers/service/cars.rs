@@ -38,6 +38,19 @@ pub(super) struct CarForPapers {
     pub(super) keeps_former_buyer: bool,
 }
 
+impl CarForPapers {
+    fn to_car_of(&self, batch: Option<&Batch>) -> Car {
+        let licensed = batch.filter(|batch| batch.licence.is_some());
+        let mut lines = licensed.into_iter().flat_map(|batch| &batch.lines);
+
+        let mut car = self.car.clone();
+        if let Some(line) = lines.find(|line| line.case == self.case.id) {
+            values::add_licensed_line(&mut car, line);
+        }
+        car
+    }
+}
+
 /// The cars for papers, by the ids of their cases.
 pub(super) type CarsForPapers = BTreeMap<Uuid, CarForPapers>;
 
@@ -176,8 +189,11 @@ impl Papers {
                 .judge
                 .read_car_records(tenant, &cases, HistoryUse::Disclosure)
                 .await?;
+            let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
+            let answers = self.peers.find_stored_answers(tenant, &vins).await?;
 
-            for described in chunk {
+            for (described, stored_answers) in chunk.iter_mut().zip(answers) {
+                described.gathered.stored_answers = stored_answers;
                 // A paper must not print an outage as a finding.
                 let CarForPapers {
                     case,
@@ -223,7 +239,7 @@ impl Papers {
             contract,
             cars: chosen
                 .iter()
-                .map(|described| described.car.clone())
+                .map(|described| described.to_car_of(batch))
                 .collect(),
             batch: batch.map(|batch| tongguan_papers::Batch {
                 declared_quantity: batch.declared_quantity as usize,

@@ -1,6 +1,7 @@
 //! Collects the evidence about the cars of a licence application, for the officer who decides on it.
 
 use tongguan_access::Caller;
+use tongguan_certificate::Demands;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
@@ -16,7 +17,6 @@ use crate::domain::licences::Batch;
 use crate::domain::trade::TradeData;
 use crate::domain::trade::warning::SaleWarning;
 use crate::error::Error;
-use crate::peers::default_on_outage;
 
 pub(crate) struct Application {
     pub(crate) batch: Batch,
@@ -30,6 +30,8 @@ pub(crate) struct ApplicationCar {
     pub(crate) case: Case,
     pub(crate) gathered: GatheredEvidence,
     pub(crate) disclosure: Disclosure,
+    /// `None` if the car is no longer permitted.
+    pub(crate) demands: Option<Demands>,
     /// The documents whose file can be opened.
     pub(crate) stored_documents: Vec<Uuid>,
     pub(crate) returned_because: Option<String>,
@@ -67,26 +69,27 @@ impl Trade {
         files.retain(|file| file.exporter == batch.exporter && file.erased_at.is_none());
 
         let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
-        let (vehicles, inspections) = futures::join!(
-            self.read_vehicles(tenant, &vins),
-            self.read_inspection_histories(tenant, &vins)
-        );
-        let mut unreachable = Vec::new();
-        let vehicles = default_on_outage(vehicles, "registry", &mut unreachable);
-        let inspections = default_on_outage(inspections, "inspection", &mut unreachable);
-
         let judge = &self.cases.judge;
+        let available = judge.read_available_evidence(tenant, &vins).await;
+        let mut unreachable = available
+            .first()
+            .map_or_default(|evidence| evidence.unreachable.clone());
+        let demands = self.read_demands_of_cars(tenant, &cases).await?;
+
         let records = judge
             .read_car_records(tenant, &Vec::from_iter(&cases), HistoryUse::Timeline)
             .await?;
         let authorities = self.callers.authorities();
 
         let mut cars = Vec::with_capacity(cases.len());
-        for (mut case, trade) in cases.into_iter().zip(trades) {
+        let evidence = available
+            .into_iter()
+            .map(|evidence| evidence.gathered)
+            .zip(demands);
+        for ((mut case, trade), (mut gathered, demands)) in
+            cases.into_iter().zip(trades).zip(evidence)
+        {
             redact_case(caller, &mut case);
-            let reports = inspections.get(&case.vin).cloned().unwrap_or_default();
-            let mut gathered =
-                GatheredEvidence::from_records(vehicles.get(&case.vin).cloned(), reports);
             if unreachable.is_empty() {
                 judge.add_paper_report(tenant, &case, &mut gathered).await?;
             }
@@ -107,6 +110,7 @@ impl Trade {
                 stored_documents: list_stored_documents(&case, &files),
                 returned_because: choose_reason_of_return(entries, tenant),
                 warnings: self.warn_of_changed_terms(tenant, &case, &trade).await?,
+                demands,
                 case,
             });
         }
@@ -115,6 +119,33 @@ impl Trade {
             cars,
             unreachable,
         })
+    }
+
+    /// How each of these cars meets the four demands, in order.
+    async fn read_demands_of_cars(
+        &self,
+        tenant: &Tenant,
+        cases: &[Case],
+    ) -> Result<Vec<Option<Demands>>, Error> {
+        let ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
+        let certificates = &self.read_latest_certificates(cases).await?;
+        let judgements = &self
+            .case_store
+            .find_current_judgements(tenant, &ids)
+            .await?;
+
+        let readings = cases.iter().map(|case| async move {
+            if case.can_be_submitted() {
+                return Ok(None);
+            }
+            let (latest, current) = (certificates.get(&case.id), judgements.get(&case.id));
+            let basis = self
+                .certificates
+                .read_basis_of_car(tenant, case, latest, current)
+                .await?;
+            Ok(basis.map(|basis| basis.demands))
+        });
+        futures::future::try_join_all(readings).await
     }
 
     async fn warn_of_changed_terms(

@@ -155,7 +155,7 @@ impl Trade {
             with_charges: true,
             is_fresh: true,
         };
-        let mut views = self.build_car_views(caller, &[staged], options).await?;
+        let mut views = Box::pin(self.build_car_views(caller, &[staged], options)).await?;
         views.pop().ok_or_else(|| CaseError::NotFound { id }.into())
     }
 

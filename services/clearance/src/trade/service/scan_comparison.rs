@@ -196,7 +196,7 @@ fn compare_scan(
         vin: reading.find_vin(vin),
         first_registered: typed
             .first_registered
-            .and_then(|date| reading.find_date(date)),
+            .and_then(|date| reading.find_registration_date(date)),
         odometer: typed.odometer_km.and_then(|km| reading.find_kilometres(km)),
         other_vins: reading.list_vins_in_place_of(vin, neighbours),
     }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _};
 use tongguan_access::{Caller, Role};
+use tongguan_certificate::Demands;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -74,6 +75,8 @@ pub(crate) struct CarView {
     /// Empty until the papers add it.
     pub(crate) sale: SaleView,
     pub(crate) findings: Vec<CarFinding>,
+    /// `None` in lists, and if the car has changed since it was decided.
+    pub(crate) demands: Option<Demands>,
     pub(crate) charges: Option<ChargeEstimate>,
     /// True if the caller may enter facts and documents of this car.
     pub(crate) caller_prepares: bool,
@@ -283,19 +286,24 @@ impl Trade {
             .find_used_licences(tenant, &unreserved.collect::<Vec<_>>())
             .await?;
 
-        let (vehicles, inspections) = futures::join!(
+        let (vehicles, inspections, answers) = futures::join!(
             self.read_vehicles(tenant, &vins),
-            self.read_inspection_histories(tenant, &vins_to_look_up)
+            self.read_inspection_histories(tenant, &vins_to_look_up),
+            self.peers.find_stored_answers(tenant, &vins_to_look_up)
         );
         let outage = vehicles
             .as_ref()
             .err()
             .or(inspections.as_ref().err())
+            .or(answers.as_ref().err())
             .cloned();
 
         let mut unreachable = Vec::new();
         let vehicles = default_on_outage(vehicles, "registry", &mut unreachable);
         let inspections = default_on_outage(inspections, "inspection", &mut unreachable);
+        let answers = default_on_outage(answers, "maintenance", &mut unreachable);
+        let answers: BTreeMap<Vin, Vec<String>> =
+            vins_to_look_up.into_iter().zip(answers).collect();
 
         let today = self.clock.today_in_china();
         let mut records = Vec::with_capacity(listed.len());
@@ -313,7 +321,10 @@ impl Trade {
             let vehicle = vehicles.get(&current.vin).cloned();
             let history = inspections.get(&current.vin).cloned().unwrap_or_default();
             records.push(CarRecords {
-                gathered: GatheredEvidence::from_records(vehicle, history),
+                gathered: GatheredEvidence {
+                    stored_answers: answers.get(&current.vin).cloned().unwrap_or_default(),
+                    ..GatheredEvidence::from_records(vehicle, history)
+                },
                 car,
                 current,
                 stage: *stage,
@@ -515,10 +526,26 @@ impl Trade {
             });
         }
 
+        let is_as_decided = match &assessment {
+            Some(assessment) => assessment.is_decided,
+            None => !case.can_be_submitted() && !matches!(standing, Standing::Reopen(_)),
+        };
+        let mut basis = None;
+        if options.is_fresh && is_as_decided {
+            let reading = self.certificates.read_basis_of_car(
+                &caller.tenant,
+                &case,
+                certificate.as_ref(),
+                judgement.as_ref(),
+            );
+            basis = Box::pin(reading).await?;
+        }
+
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
         Ok(CarView {
             caveats,
             doubts,
+            demands: basis.map(|basis| basis.demands),
             batch_to_amend,
             filed_documents,
             price_changes,

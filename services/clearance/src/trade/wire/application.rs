@@ -1,9 +1,10 @@
 //! Encodes a licence application for its officer.
 
 use tongguan_api::clearance::v1 as pb;
+use tongguan_border::demands::encode_demands;
 use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tongguan_vocabulary::Clock;
-use tongguan_vocabulary::evidence::AdmittedBy;
+use tongguan_vocabulary::evidence::IssuingBody;
 
 use super::cars::encode_sale_warnings;
 use crate::cases::wire::{encode_case, encode_reconciliation};
@@ -32,6 +33,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
         case,
         gathered,
         disclosure,
+        demands,
         stored_documents,
         returned_because,
         warnings,
@@ -46,6 +48,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
         warnings: encode_sale_warnings(warnings),
         notable_history_entries: notable_entries as u32,
         inspection_verdict: text_or_empty(inspection.map(|report| &report.verdict)),
+        demands: demands.as_ref().map_or_default(encode_demands),
         refusal_pending: is_refusal_pending,
         lowest_odometer_km: case
             .supervised_km()
@@ -65,8 +68,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
                 .map(|report| &report.id),
         ),
         inspection_body_name: text_or_empty(inspection.map(InspectionEvidence::body_name)),
-        body_admitted_by_authority: body
-            .is_some_and(|body| body.admitted_by == AdmittedBy::Authority),
+        body_admitted_by_authority: body.is_some_and(IssuingBody::is_admitted_by_authority),
         stored_document_ids: stored_documents.iter().map(ToString::to_string).collect(),
         retyped_values: gathered
             .vehicle

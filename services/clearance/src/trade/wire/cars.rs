@@ -1,6 +1,7 @@
 //! Encodes cars, their tasks, inspection orders and the results of calls about cars.
 
 use tongguan_api::clearance::v1 as pb;
+use tongguan_border::demands::encode_demands;
 use tongguan_cars::evidence::encode_findings;
 use tongguan_rpc::wire;
 use tongguan_vocabulary::Clock;
@@ -224,6 +225,7 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
             .map(|task| encode_task(task, caller_prepares)),
         batch_to_amend: text_or_empty(view.batch_to_amend),
         car_findings: encode_findings(view.findings),
+        demands: view.demands.as_ref().map_or_default(encode_demands),
         inspection_body: text_or_empty(terms.inspection.map(|request| request.body)),
         inspection_id: view.inspection_id,
         inspection_on_paper: view.is_inspection_on_paper,

@@ -80,6 +80,7 @@ fn encode_scan(scan: ComparedScan) -> pb::ComparedScan {
     let encode_place = |place: Place| pb::ScanPlace {
         page_number: place.page,
         embedded_only: place.is_embedded_only,
+        without_label: place.is_without_label,
     };
 
     pb::ComparedScan {

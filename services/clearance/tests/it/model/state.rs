@@ -12,6 +12,7 @@ use tongguan_clearance_domain::cases::case::{
     Case, DeclaredFacts, Exporter, ExporterKind, Licence, Trip,
 };
 use tongguan_clearance_domain::cases::decision::Decision;
+use tongguan_clearance_domain::cases::decision::EvidenceParticulars;
 use tongguan_clearance_domain::cases::reconcile::Reconciliation;
 use tongguan_clearance_domain::cases::state_chart::next_state;
 use tongguan_clearance_domain::cases::verdict::MarketOutcome;
@@ -411,6 +412,7 @@ pub(super) fn sample_decision(outcome: DecisionOutcome) -> Decision {
         evidence: Vec::new(),
         facts: tongguan_clearance_domain::cases::evidence::FactMap::new(),
         fact_sources: None,
+        particulars: EvidenceParticulars::default(),
         inputs_sha256: String::new(),
         decided_by: "engine".into(),
         decider: None,

@@ -10,9 +10,10 @@ use tongguan_api::clearance::v1::{
     CreditState, GetExporterStandingRequest, LicenceApplication, LicenceBatch,
     ListBatchScansRequest, ScanList, ZeroKmShare,
 };
+use tongguan_certificate::demands::ZERO_KM;
 
 use super::application_row::ApplicationRow;
-use super::selection::{Selection, ZERO_KM};
+use super::selection::Selection;
 use crate::address::{self, Address as _, Url};
 use crate::cases::CaseExt as _;
 use crate::documents::DocumentNames;

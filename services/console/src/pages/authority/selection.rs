@@ -1,13 +1,13 @@
 //! The cars that a supervisor looks at, as the query of an address names them.
 
 use tongguan_api::clearance::v1::{GetZeroKmSharesRequest, ListZeroKmCarsRequest};
+use tongguan_certificate::demands::ZERO_KM;
 use tongguan_vocabulary::parse_day;
 
 use crate::address::{self, Address as _, Url};
 use crate::pages::PageContext;
 
 // The limits of `supervision.proto`.
-pub(super) const ZERO_KM: u32 = 500;
 pub(super) const MAX_WATCHED_KM: u32 = 5_000;
 pub(super) const CONFIRMATION_DAYS: u32 = 180;
 pub(super) const JUST_PAST_DAYS: u32 = 240;

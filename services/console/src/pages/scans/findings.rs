@@ -61,12 +61,14 @@ pub(in crate::pages) struct ValueFinding {
     text: String,
     class: &'static str,
     url: Url,
+    /// True if the proving document was read, and lacks the value or has the VIN of another car.
+    is_missing: bool,
 }
 
 impl ValueFinding {
-    /// The page to look at, if the proving document was read and does not plainly show the value.
+    /// The page to look at, if the proving document lacks the value.
     pub(in crate::pages) fn doubtful_page(&self) -> Option<&Url> {
-        (self.class == DOUBTFUL).then_some(&self.url)
+        self.is_missing.then_some(&self.url)
     }
 }
 
@@ -95,6 +97,9 @@ impl ScanOfCar<'_> {
         let scan = self.scan;
         let place = self.place_of(value);
         let text = match (scan.state(), place) {
+            (_, Some(place)) if place.without_label => {
+                text!(language, "scan-date-occurs", page = place.page_number)
+            }
             (_, Some(place)) if place.embedded_only => {
                 text!(language, "scan-found-in-text", page = place.page_number)
             }
@@ -116,11 +121,11 @@ impl ScanOfCar<'_> {
                 text!(language, "scan-not-read").to_owned()
             }
         };
+        let is_proof = scan.state() == ScanState::Read && scan.code == value.proving_document();
+        let is_this_cars = place.is_some() && scan.other_vins.is_empty();
         let class = match place {
-            Some(place) if !place.embedded_only && scan.other_vins.is_empty() => "done",
-            _ if scan.state() == ScanState::Read && scan.code == value.proving_document() => {
-                DOUBTFUL
-            }
+            Some(place) if is_this_cars && !place.embedded_only && !place.without_label => "done",
+            _ if is_proof => DOUBTFUL,
             _ => "",
         };
 
@@ -128,6 +133,7 @@ impl ScanOfCar<'_> {
         Some(ValueFinding {
             text,
             class,
+            is_missing: is_proof && !is_this_cars,
             url: self.viewer_url(batch_id).with_query(&[("page", &page)]),
         })
     }
@@ -187,4 +193,56 @@ pub(in crate::pages) fn describe_foreign_scans(
             Some((sentence, entry.viewer_url(batch_id)))
         })
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use tongguan_api::google::r#type::Date;
+
+    use super::*;
+
+    /// Describes the first registration in a registration certificate that was read.
+    fn find_date_at(place: Option<ScanPlace>) -> ValueFinding {
+        let car = CarScans {
+            first_registered: Some(Date::default()),
+            scans: vec![ComparedScan {
+                code: REGISTRATION_CERTIFICATE.to_owned(),
+                state: ScanState::Read.into(),
+                first_registered_place: place,
+                ..ComparedScan::default()
+            }],
+            ..CarScans::default()
+        };
+        TypedValue::FirstRegistration
+            .find_in_proof(&car, "", Language::English)
+            .unwrap()
+    }
+
+    #[test]
+    fn application_warns_only_of_a_value_that_its_scan_lacks() {
+        let embedded = ScanPlace {
+            embedded_only: true,
+            ..ScanPlace::default()
+        };
+
+        assert!(find_date_at(None).doubtful_page().is_some());
+        assert!(find_date_at(Some(embedded)).doubtful_page().is_none());
+    }
+
+    #[test]
+    fn date_without_its_label_is_not_called_found() {
+        let place = ScanPlace {
+            page_number: 2,
+            without_label: true,
+            embedded_only: false,
+        };
+
+        let finding = find_date_at(Some(place));
+
+        assert_eq!(
+            finding.text,
+            "the date occurs on page 2, but not as the registration"
+        );
+        assert_eq!(finding.class, DOUBTFUL);
+    }
 }

@@ -42,7 +42,8 @@ struct ReadingRow {
     kilometres: String,
     source: String,
     is_disputed: bool,
-    is_taken_back: bool,
+    /// Says that it was taken back, or settled as a mistake.
+    status: Option<&'static str>,
 }
 
 struct InspectionSummary {
@@ -121,7 +122,7 @@ impl BuyerPage {
     fn has_doubtful_reading(&self) -> bool {
         self.readings
             .iter()
-            .any(|reading| reading.is_disputed || reading.is_taken_back)
+            .any(|reading| reading.is_disputed || reading.status.is_some())
     }
 }
 
@@ -309,13 +310,13 @@ fn summarize_inspection(
         (locale.inspection_verdict_label(code), class)
     };
 
-    let admission = if inspection.entered_by_exporter {
-        text!(language, "report-entered-by-exporter")
-    } else if inspection.body_admitted_by_authority {
-        text!(language, "certificate-admitted-by-authority")
-    } else {
-        text!(language, "shipping-body-unconfirmed")
-    };
+    // A car that is not permitted yet has no statement of the demands, which would say this too.
+    let mut body = quote(&inspection.body_name, language);
+    if inspection.entered_by_exporter {
+        body = format!("{body} ({})", text!(language, "report-entered-by-exporter"));
+    } else if !inspection.body_admitted_by_authority {
+        body = format!("{body} ({})", text!(language, "shipping-body-unconfirmed"));
+    }
     let battery_health = inspection
         .battery_health_percent
         .map(|percent| format!("{percent} %"));
@@ -326,10 +327,7 @@ fn summarize_inspection(
         .collect();
 
     let mut values = vec![
-        (
-            text!(language, "console-inspection-body"),
-            format!("{} ({admission})", quote(&inspection.body_name, language)),
-        ),
+        (text!(language, "console-inspection-body"), body),
         (
             text!(language, "console-tested-on"),
             locale.format_day(inspection.date.as_ref()),
@@ -387,7 +385,13 @@ fn list_readings(view: &BuyerView, locale: &Locale) -> Vec<ReadingRow> {
                     _ => text!(language, "shipping-reading-entered", source = stated_source),
                 },
                 is_disputed: reading.disputed,
-                is_taken_back: reading.taken_back,
+                status: if reading.settled {
+                    Some(text!(language, "shipping-reading-settled"))
+                } else {
+                    reading
+                        .taken_back
+                        .then_some(text!(language, "shipping-reading-taken-back"))
+                },
             }
         })
         .collect()

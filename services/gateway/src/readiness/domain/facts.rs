@@ -258,6 +258,7 @@ mod tests {
                 flood: true,
                 ..Default::default()
             }),
+            stored_answers: Vec::new(),
         };
 
         let contradictions =

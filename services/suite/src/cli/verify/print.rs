@@ -1,6 +1,7 @@
 //! Prints the result for an officer: the verdict and the headline, then the questions of the verification page.
 
 use tongguan_api::clearance::v1::Condition;
+use tongguan_border::demands::read_demands;
 use tongguan_border::{Decision, Severity};
 use tongguan_certificate::sources::Recorder;
 use tongguan_certificate::{MatchResult, Outcome, Reason, Report, Verdict};
@@ -60,6 +61,16 @@ fn describe_decision(verification: &Verification, language: Language) -> Vec<Str
     lines
 }
 
+fn describe_demands(verification: &Verification, language: Language) -> Vec<String> {
+    read_demands(&verification.demands, language)
+        .into_iter()
+        .map(|line| {
+            let (kind, level) = (line.kind.label(language), line.level.label(language));
+            format!("{kind} [{level}] {}", line.text)
+        })
+        .collect()
+}
+
 /// English stands in for a missing translation.
 pub(super) fn choose_translation(text: Condition, language: Language) -> String {
     match language {
@@ -116,6 +127,10 @@ pub(super) fn print_verification(
                     describe_decision(verification, language),
                 ]
                 .concat(),
+            ),
+            (
+                message!("demand-heading"),
+                describe_demands(verification, language),
             ),
         ];
         for (question, answers) in sections

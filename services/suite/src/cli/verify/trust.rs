@@ -108,6 +108,7 @@ pub(super) struct IssuerAnswer {
     pub(super) headline: Option<clearance::Headline>,
     /// The requirements that are still to be met.
     pub(super) conditions: Vec<Condition>,
+    pub(super) demands: Vec<clearance::Demand>,
     /// What stands against the certificate beyond its verdict.
     pub(super) warnings: Vec<clearance::LicenceBatchWarning>,
     /// The whole response, from which the decision takes the issuer's reasons.
@@ -250,6 +251,7 @@ impl IssuerClient {
             car_findings: response.car_findings,
             headline: response.headline,
             conditions: response.conditions,
+            demands: response.demands,
             reserved_for: response.reservation.map(|reservation| reservation.movement),
             objections,
             logged,

@@ -57,6 +57,13 @@ impl SettledReadings {
         if let Some(vehicle) = &mut rest.vehicle {
             vehicle.readings.retain(|reading| !self.covers(reading));
         }
+        if let Some(report) = &mut rest.inspection
+            && report
+                .reading()
+                .is_some_and(|reading| self.covers(&reading))
+        {
+            report.odometer = None;
+        }
         if let Some(records) = &mut rest.maintenance {
             records.went_back.take_if(|drop| self.covers_drop(drop));
         }
@@ -66,8 +73,8 @@ impl SettledReadings {
     }
 }
 
-/// The two readings of a drop, as entries of a history. Repair records are read only for a
-/// submission, and the registry forgets a disputed reading once it is corrected.
+/// The two readings of a drop, as entries of a history. Repair records are not part of the
+/// history, and the registry forgets a disputed reading once it is corrected.
 pub(super) fn list_readings_of_drop(drop: &OdometerDrop) -> [CarReading; 2] {
     [&drop.before, &drop.now].map(|reading| match reading.source.as_str() {
         "SHOP" | "HEADQUARTERS" => CarReading::new(reading.clone(), ReadingOrigin::RepairRecords),
@@ -318,7 +325,7 @@ impl CarHistory {
     }
 
     /// The odometer history for officers and buyers, oldest first. A reading that an authority
-    /// has settled is left out, unless the papers print it. Other settled ones stay, as taken back.
+    /// has settled is left out, unless the papers print it. Other settled ones stay, marked as such.
     pub fn disclose_odometer_history(
         &self,
         present: &Case,
@@ -333,6 +340,8 @@ impl CarHistory {
                 return true;
             }
             entry.is_taken_back = true;
+            entry.is_settled = true;
+            entry.reading.disputed = false;
             stated.iter().any(|reading| entry.repeats(reading))
                 || !self.is_settled_by_authority(&identify_reading(&entry.reading))
         });

@@ -96,6 +96,7 @@ fn contradictions_in_version(version: u32, dossier: Dossier) -> Vec<Contradictio
         vehicle: Some(dossier.vehicle),
         inspection: Some(dossier.inspection),
         maintenance: Some(dossier.maintenance),
+        stored_answers: Vec::new(),
     };
     let mut facts = evidence::facts_from_evidence(dossier.case.vin, &gathered);
     evidence::merge_declared_facts(&mut facts, &dossier.declared, &gathered);

@@ -35,6 +35,7 @@ fn complete_evidence() -> GatheredEvidence {
         vehicle: Some(VehicleEvidence::default()),
         inspection: Some(InspectionEvidence::default()),
         maintenance: None,
+        stored_answers: Vec::new(),
     }
 }
 
@@ -328,43 +329,6 @@ fn same_inputs_give_the_same_decision() {
         )
     };
     assert_eq!(one(), one());
-}
-
-#[test]
-fn decision_summary_keeps_everything_that_reevaluation_needs() {
-    let compared_facts: FactMap = [
-        ("registry.prohibited", serde_json::json!(["court_dispute"])),
-        ("trip.application_date", "2026-03-02".into()),
-        ("inspection.passed", true.into()),
-    ]
-    .map(|(name, value)| (name.to_owned(), value))
-    .into();
-    let mut facts = compared_facts.clone();
-    facts.insert("vehicle.seats".to_owned(), 5.into());
-    let decided = Decision {
-        reasons: vec![Reason {
-            severity: ReasonSeverity::Informational,
-            rule: rule_reason("VIOLATED", "NOTE"),
-        }],
-        packs: vec![RulePackReference {
-            market: "KZ".to_owned(),
-            version: "2026.11.1".to_owned(),
-            sha256: "cd".repeat(32),
-        }],
-        china_verdict: "PERMITTED".into(),
-        by_override: true,
-        facts,
-        ..sample_decision(DecisionOutcome::Ready)
-    };
-
-    let DecisionSummary(read) =
-        serde_json::from_value(serde_json::to_value(&decided).unwrap()).unwrap();
-    let all_but_why = Decision {
-        reasons: Vec::new(),
-        facts: compared_facts,
-        ..decided
-    };
-    assert_eq!(read, all_but_why);
 }
 
 #[test]

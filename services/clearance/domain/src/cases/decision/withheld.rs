@@ -2,7 +2,7 @@
 
 use tongguan_facts::Fact;
 
-use super::Decision;
+use super::{Decision, EvidenceParticulars};
 use crate::cases::reason::{BilingualSentence, ReasonSeverity};
 
 const IS_OWNER: &str = Fact::OwnerIsExporter.name();
@@ -30,6 +30,7 @@ impl Decision {
 
         self.facts.retain(|fact, _| is_about_exporter(fact));
         self.fact_sources = None;
+        self.particulars = EvidenceParticulars::default();
         self.missing_facts.clear();
         self.missing_documents.clear();
         self.evidence.clear();

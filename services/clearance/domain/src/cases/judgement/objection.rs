@@ -185,6 +185,8 @@ pub(super) fn describe_objections(objections: &[&Objection]) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
+    use tongguan_vocabulary::evidence::FindingKind;
+
     use super::*;
     use crate::cases::evidence::MarketVerdict;
 
@@ -217,6 +219,12 @@ mod tests {
             (
                 Ground::InspectionUnderReview { id: text("a1") },
                 "inspection a1 is under review since the decision",
+            ),
+            (
+                Ground::DamageOnRecord {
+                    kind: FindingKind::Flood,
+                },
+                "the repair records now show FLOOD",
             ),
             (
                 Ground::UnnamedQuestion,

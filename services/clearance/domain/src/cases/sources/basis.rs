@@ -1,71 +1,160 @@
-//! What a certificate rests on, beside its signed record.
+//! What a certificate rests on, beside its signed record. All that shows a certificate reads this.
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 use time::OffsetDateTime;
+use tongguan_certificate::demands::{Demands, Inspection, Words};
+use tongguan_certificate::sources::Party;
 use tongguan_certificate::{Record, Sources};
 use tongguan_facts::Fact;
+use tongguan_vocabulary::PartialDate;
 
+use super::Level;
 use super::certificate::facts_changed_since_decision;
+use super::demands::{DemandsInput, read_odometer, state_demands};
+use crate::cases::evidence::RuleReason;
 use crate::cases::{Case, Decision};
 
 /// The values and sources with which one certificate was issued.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Basis {
-    /// The mileage; `None` if it is not known.
-    pub odometer_km: Option<u64>,
     /// Who stands behind each fact, and who decided.
-    pub(super) sources: Sources,
+    pub sources: Sources,
+    /// How the car met the four demands.
+    pub demands: Demands,
+    /// The first registration for which `sources` holds.
+    first_registered: Option<PartialDate>,
 }
 
 impl Basis {
-    /// The basis of a certificate that rests on the evidence of this decision.
-    pub fn from_decision(decision: &Decision) -> Self {
-        let odometer = decision.facts.get(Fact::OdometerKm.name());
+    /// The basis of a certificate that is issued now. `decided` is the decision in force, and
+    /// `evidence` the one that today's evidence would get.
+    pub fn new(case: &Case, decided: &Decision, evidence: &Decision) -> Self {
+        let sources = Sources {
+            decided_by: decided.describe_decider(),
+            ..evidence.sources()
+        };
+        let demands = state_demands(&DemandsInput {
+            case,
+            decided,
+            evidence,
+            sources: &sources,
+            first_registered: find_first_registration(case),
+            odometer_km: read_odometer(evidence),
+        });
         Self {
-            odometer_km: odometer.and_then(Value::as_f64).map(|km| km as u64),
-            sources: decision.sources(),
+            sources,
+            demands,
+            first_registered: find_first_registration(case),
         }
     }
 
-    /// The basis of a certificate that has stored none: a first one, or one that version 0.7.0 or
-    /// earlier amended. The decision does not vouch for what such an amendment changed. `None` if
-    /// the case has no decision.
+    /// The basis of a car that has no certificate yet. `None` if the case has no decision, or if
+    /// another exporter holds the car.
+    pub fn before_certificate(case: &Case) -> Option<Self> {
+        let decision = case.decision.as_ref()?;
+        (!case.is_about_strangers_car()).then(|| {
+            Self::reconstruct(
+                case,
+                decision,
+                decision.sources(),
+                find_first_registration(case),
+            )
+        })
+    }
+
+    /// The basis of a certificate of version 0.7.0 or earlier, which has stored none. `None` if the
+    /// case has no decision.
     pub fn derive(case: &Case, record: &Record) -> Option<Self> {
         let decision = case.decision.as_ref()?;
-        let mut basis = Self::from_decision(decision);
-
+        let mut sources = decision.sources();
         for fact in facts_changed_since_decision(&decision.facts, record) {
-            demote_to_declared(&mut basis.sources, fact);
+            demote_to_declared(&mut sources, fact);
         }
 
+        // Officers may have accepted another report before the amendment.
         let issued_at = OffsetDateTime::from(record.issued_at);
         let is_amended = case.certified_at().is_some_and(|first| first < issued_at);
-        let amended_km = case
-            .vehicle
-            .as_ref()
-            .and_then(|vehicle| vehicle.odometer_km);
-        if is_amended
-            && let Some((decided_km, amended_km)) = basis.odometer_km.zip(amended_km)
-            && decided_km != u64::from(amended_km)
-        {
-            basis.odometer_km = None;
-            demote_to_declared(&mut basis.sources, Fact::OdometerKm.name());
+        let is_report_unknown = is_amended && case.officer_answers.accepted_change().is_some();
+        if is_report_unknown {
+            let of_body: Vec<String> = sources
+                .attested
+                .iter()
+                .filter(|attestation| attestation.party == Party::InspectionBody)
+                .flat_map(|attestation| attestation.facts.clone())
+                .collect();
+            for fact in of_body {
+                demote_to_declared(&mut sources, &fact);
+            }
+        }
+
+        let first_registered = Some(record.vehicle.first_registration);
+        let mut basis = Self::reconstruct(case, decision, sources, first_registered);
+        if is_report_unknown {
+            basis.demands.inspection = Inspection::NotKnown;
         }
         Some(basis)
     }
+
+    /// A stored decision does not vouch for a value that the case has changed since.
+    fn reconstruct(
+        case: &Case,
+        decision: &Decision,
+        mut sources: Sources,
+        first_registered: Option<PartialDate>,
+    ) -> Self {
+        let decided_registration = decision.facts.get(Fact::FirstRegistered.name());
+        if let Some((decided, current)) = decided_registration.zip(first_registered)
+            && *decided != current.to_string()
+        {
+            demote_to_declared(&mut sources, Fact::FirstRegistered.name());
+        }
+
+        let mut odometer_km = read_odometer(decision);
+        let current_km = case
+            .vehicle
+            .as_ref()
+            .and_then(|vehicle| vehicle.odometer_km);
+        let is_changed = |km: &mut u32| current_km.is_some_and(|current| current != *km);
+        if odometer_km.take_if(is_changed).is_some() {
+            demote_to_declared(&mut sources, Fact::OdometerKm.name());
+        }
+
+        let demands = state_demands(&DemandsInput {
+            case,
+            decided: decision,
+            evidence: decision,
+            sources: &sources,
+            first_registered,
+            odometer_km,
+        });
+        Self {
+            sources,
+            demands,
+            first_registered,
+        }
+    }
+
+    /// Names the requirements that the car has still to meet under today's rules.
+    pub fn name_conditions(&mut self, conditions: &[RuleReason]) {
+        let mut names: Vec<Words> = Vec::new();
+        for name in conditions.iter().map(RuleReason::to_name) {
+            // Several rules can ask for the same document.
+            if names.iter().all(|known| known.en != name.en) {
+                names.push(name);
+            }
+        }
+        self.demands.destination.conditions = names;
+    }
+
+    /// True if a party other than the exporter attested this very day.
+    pub fn attests_first_registration(&self, day: Option<PartialDate>) -> bool {
+        day == self.first_registered
+            && self.sources.level_of(Fact::FirstRegistered.name()) == Some(Level::Attested)
+    }
 }
 
-impl Decision {
-    /// Takes the evidence of `current`, which was made for the same car today. The outcome, its
-    /// rule packs and who decided it stay.
-    pub fn adopt_evidence_of(&mut self, current: Self) {
-        self.facts = current.facts;
-        self.fact_sources = current.fact_sources;
-        self.evidence = current.evidence;
-        self.reasons = current.reasons;
-        self.simulated |= current.simulated;
-    }
+fn find_first_registration(case: &Case) -> Option<PartialDate> {
+    case.vehicle.as_ref()?.first_registered
 }
 
 /// Moves a fact from the documented or attested ones to those that only the exporter declared.

@@ -6,7 +6,6 @@ use tongguan_certificate::Record;
 use tongguan_certificate::sources::{Recorder, Sources};
 use tongguan_facts::Fact;
 
-use super::Basis;
 use crate::cases::case::Case;
 use crate::cases::evidence::FactMap;
 
@@ -49,7 +48,7 @@ impl Case {
 pub fn certificate_sources(
     case: &Case,
     record: &Record,
-    basis: Basis,
+    of_basis: Sources,
     is_authority_tenant: bool,
 ) -> Option<Sources> {
     let decision = case.decision.as_ref()?;
@@ -81,7 +80,7 @@ pub fn certificate_sources(
             .then(|| recorder(ExportStep::CustomsUse)),
         exit: (is_current && case.way_out.exit().is_some()).then(|| recorder(ExportStep::Exit)),
         exit_reported_afterwards: is_current && case.way_out.is_exit_reported_afterwards(),
-        ..basis.sources
+        ..of_basis
     })
 }
 

@@ -53,6 +53,7 @@ fn inspection_of(gathered: &GatheredEvidence) -> InspectionEvidence {
             name: "某某检测有限公司".to_owned(),
             organisation: "91310000MA1FL0CD2Y".to_owned(),
             admitted_by: evidence::AdmittedBy::OwnTenant,
+            is_admitted_but_unsigned: false,
         }),
         registration: Some(AttestedRegistration {
             first_registered: gathered.vehicle.as_ref().unwrap().first_registered,

@@ -2,15 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use tongguan_rpc::PeerError;
+use tongguan_vocabulary::evidence::FindingKind;
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
 use crate::domain::cases::car_history::{CarHistory, VinRecords};
 use crate::domain::cases::earlier_vin::{EarlierVin, ask_authority_about_earlier_vin};
-use crate::domain::cases::evidence::GatheredEvidence;
+use crate::domain::cases::evidence::{GatheredEvidence, MaintenanceEvidence};
 use crate::domain::cases::{Case, sandbox};
 use crate::error::Error;
-use crate::peers::default_on_outage;
+use crate::peers::{CarToLookUp, default_on_outage};
 
 /// Most earlier VINs that are read for one car. With more, an authority decides.
 const MAX_EARLIER_VINS: usize = 8;
@@ -94,9 +96,14 @@ impl Judge {
         gathered: &GatheredEvidence,
         unreachable: &mut Vec<&'static str>,
     ) -> Result<CarHistory, Error> {
-        let history = self
+        let mut history = self
             .complete_history(set, case, gathered, unreachable)
             .await?;
+        let damage = self
+            .read_later_recorded_damage(case, gathered, &history)
+            .await;
+        history.later_recorded_damage = default_on_outage(damage, "maintenance", unreachable);
+
         if set.usage != HistoryUse::Submission && case.decision.is_none() && unreachable.is_empty()
         {
             case.earlier_evidence = history.collect_evidence(case, gathered);
@@ -104,8 +111,55 @@ impl Judge {
         Ok(history)
     }
 
+    /// The damage in the stored lookups of repair records that the decision does not cover.
+    async fn read_later_recorded_damage(
+        &self,
+        case: &Case,
+        gathered: &GatheredEvidence,
+        history: &CarHistory,
+    ) -> Result<Vec<FindingKind>, PeerError> {
+        if history.is_withheld {
+            return Ok(Vec::new());
+        }
+
+        let decision = case.decision.as_ref();
+        let mut records = MaintenanceEvidence {
+            answers: decision.map_or_default(|decision| decision.particulars.answers.clone()),
+            ..MaintenanceEvidence::default()
+        };
+        let car = CarToLookUp {
+            case,
+            gathered,
+            history,
+        };
+        let stored = &gathered.stored_answers;
+        Box::pin(
+            self.peers
+                .add_stored_answers(&history.tenant, car, stored, &mut records),
+        )
+        .await?;
+        Ok(records.list_damage().collect())
+    }
+
+    /// Completes the history of one car for a judgement. Fails if a service is down.
+    pub(super) async fn read_history_or_fail(
+        &self,
+        set: &CarRecordSet,
+        case: &Case,
+        gathered: &GatheredEvidence,
+    ) -> Result<CarHistory, Error> {
+        let mut unreachable = Vec::new();
+        let history = self
+            .complete_history(set, case, gathered, &mut unreachable)
+            .await?;
+        match unreachable.pop() {
+            Some(peer) => Err(PeerError::Unavailable { peer }.into()),
+            None => Ok(history),
+        }
+    }
+
     /// If a service is down, it is added to the unreachable ones, and earlier VINs may be missing.
-    pub(super) async fn complete_history(
+    async fn complete_history(
         &self,
         set: &CarRecordSet,
         case: &Case,
@@ -130,6 +184,7 @@ impl Judge {
             records,
             earlier_vins: Vec::new(),
             questions: Vec::new(),
+            later_recorded_damage: Vec::new(),
             is_withheld,
         };
 

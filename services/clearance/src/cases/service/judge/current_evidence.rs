@@ -23,7 +23,7 @@ use crate::peers::{ActiveRulePack, default_on_outage};
 /// arrival decides which version applies.
 pub(crate) type PackDigests = BTreeMap<String, String>;
 
-/// The evidence about a car, as far as the registry and the inspection service answered.
+/// The evidence about a car, as far as the other services answered.
 #[derive(Clone)]
 pub(crate) struct AvailableEvidence {
     pub(crate) gathered: GatheredEvidence,
@@ -33,7 +33,7 @@ pub(crate) struct AvailableEvidence {
     pub(crate) outage: Option<PeerError>,
 }
 
-/// The current evidence of a case. Maintenance records are not read again.
+/// The current evidence of a case. Of its repair records it has only the ids of the stored answers.
 #[derive(Clone)]
 pub(crate) struct CurrentEvidence {
     pub(super) gathered: GatheredEvidence,
@@ -70,7 +70,7 @@ impl CurrentEvidence {
         change.or_else(|| self.records.overridden_ban.clone())
     }
 
-    /// True if the vehicle, the inspection, our own records, the checks and the rule packs are still those with which the case
+    /// True if the vehicle, the inspection, the repair records, our own records, the checks and the rule packs are still those with which the case
     /// was decided. Evaluating the rules again would then give the same decision.
     pub(super) fn matches_decision(&self, case: &Case, in_force: &PackDigests) -> bool {
         let Some(decision) = &case.decision else {
@@ -106,6 +106,9 @@ impl CurrentEvidence {
         has_same_report_end
             && has_same_checks
             && has_same_packs
+            && decision
+                .particulars
+                .covers_answers(&self.gathered.stored_answers)
             && self.records.matches(case, case.application_date())
             && matches_journal(StepKind::Registry, to_json(&self.gathered.vehicle))
             && matches_journal(
@@ -132,7 +135,7 @@ impl CurrentEvidence {
 }
 
 impl Judge {
-    /// Reads the vehicles and the inspections of some cars, in order. If a service is down, its part is left out.
+    /// Reads what the other services have stored about some cars, in order. If a service is down, its part is left out.
     pub(crate) async fn read_available_evidence(
         &self,
         tenant: &Tenant,
@@ -141,26 +144,32 @@ impl Judge {
         if vins.is_empty() {
             return Vec::new();
         }
-        let (vehicles, histories) = futures::join!(
+        let (vehicles, histories, answers) = futures::join!(
             self.peers.get_vehicles(tenant, vins),
-            self.peers.find_inspections(tenant, vins)
+            self.peers.find_inspections(tenant, vins),
+            self.peers.find_stored_answers(tenant, vins)
         );
         let outage = vehicles
             .as_ref()
             .err()
             .or(histories.as_ref().err())
+            .or(answers.as_ref().err())
             .cloned();
 
         let mut unreachable = Vec::new();
         let mut vehicles = default_on_outage(vehicles, "registry", &mut unreachable).into_iter();
         let mut histories =
             default_on_outage(histories, "inspection", &mut unreachable).into_iter();
+        let mut answers = default_on_outage(answers, "maintenance", &mut unreachable).into_iter();
         vins.iter()
             .map(|_| AvailableEvidence {
-                gathered: GatheredEvidence::from_records(
-                    vehicles.next().flatten(),
-                    histories.next().unwrap_or_default(),
-                ),
+                gathered: GatheredEvidence {
+                    stored_answers: answers.next().unwrap_or_default(),
+                    ..GatheredEvidence::from_records(
+                        vehicles.next().flatten(),
+                        histories.next().unwrap_or_default(),
+                    )
+                },
                 unreachable: unreachable.clone(),
                 outage: outage.clone(),
             })

@@ -12,7 +12,8 @@ use crate::domain::cases::case::VehicleSummary;
 use crate::domain::cases::compliance::ComplianceStatus;
 use crate::domain::cases::correction::Correction;
 use crate::domain::cases::decision::{
-    self, Decision, DecisionInput, ENGINE, EvidenceReference, RulePackReference,
+    self, Decision, DecisionInput, ENGINE, EvidenceParticulars, EvidenceReference,
+    RulePackReference,
 };
 use crate::domain::cases::evidence::{
     FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
@@ -29,7 +30,7 @@ use crate::error::Error;
 pub(crate) enum StepOutput {
     Vehicle(Box<Option<VehicleEvidence>>),
     Inspection(Box<InspectionHistory>),
-    Maintenance(Option<MaintenanceEvidence>),
+    Maintenance(Box<Option<MaintenanceEvidence>>),
     Reconciliation(Reconciliation),
     Rules(RulesEvaluation),
 }
@@ -77,7 +78,7 @@ impl EvidenceSet {
                 self.gathered.set_inspection_history(*history);
                 case.add_paper_report(&mut self.gathered);
             }
-            StepOutput::Maintenance(records) => self.gathered.maintenance = records,
+            StepOutput::Maintenance(records) => self.gathered.maintenance = *records,
             StepOutput::Reconciliation(reconciliation) => {
                 self.reconciliation = reconciliation;
                 self.facts = facts::build_facts(case, &self.gathered, &self.reconciliation);
@@ -129,6 +130,12 @@ impl EvidenceSet {
     /// does not know the vehicle.
     pub(crate) fn vehicle_summary(&self) -> Option<VehicleSummary> {
         VehicleSummary::from_evidence(&self.gathered)
+    }
+
+    /// True if the repair records include a lookup that the decision does not cover.
+    pub(crate) fn has_answers_unknown_to(&self, decision: &Decision) -> bool {
+        let records = self.gathered.maintenance.as_ref();
+        records.is_some_and(|records| !records.answers.is_subset(&decision.particulars.answers))
     }
 
     /// The rule packs of the judgement, with versions and digests.
@@ -249,6 +256,7 @@ impl Judge {
                 .collect(),
             evidence: evidence.evidence_references(case),
             fact_sources: Some(fact_sources),
+            particulars: EvidenceParticulars::from_evidence(&evidence.gathered),
             facts: evidence.facts,
             inputs_sha256: Digest::of(inputs.as_bytes()).to_string(),
             decided_by: ENGINE.to_owned(),
@@ -326,7 +334,7 @@ mod tests {
         let input = evidence.input_json(StepKind::Maintenance, &case);
         assert_eq!(input, to_json(&(&case.vin, &evidence.gathered)));
         let records = MaintenanceEvidence::unanswered("no_record");
-        evidence.add_output(StepOutput::Maintenance(Some(records)), &case);
+        evidence.add_output(StepOutput::Maintenance(Box::new(Some(records))), &case);
         let input = evidence.input_json(StepKind::Reconciliation, &case);
         let values = (
             &case.documents,

@@ -8,6 +8,7 @@ use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{CN_EXPORT, Tenant};
 
 use super::Judge;
+use super::car_history::HistoryUse;
 use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::{EvidenceSet, StepOutput};
 use crate::cases::error::CaseError;
@@ -15,11 +16,14 @@ use crate::domain::cases::Case;
 use crate::domain::cases::car_history::STRANGERS_CLAIM;
 use crate::domain::cases::current_judgement::CurrentJudgement;
 use crate::domain::cases::decision::Decision;
-use crate::domain::cases::evidence::{FactMap, RulesEvaluation};
+use crate::domain::cases::evidence::{
+    FactMap, GatheredEvidence, MaintenanceEvidence, RulesEvaluation,
+};
 use crate::domain::cases::journal::{StepKind, StepOutcome};
 use crate::domain::cases::judgement::{Judgement, JudgementInput, RulesResult, judge_car};
 use crate::domain::cases::reconcile::reconcile_sources;
 use crate::error::Error;
+use crate::peers::CarToLookUp;
 
 /// How many cars are judged concurrently.
 pub(super) const MAX_CONCURRENT: usize = 8;
@@ -99,7 +103,7 @@ impl CurrentEvidence {
     }
 
     /// The shortcut for most cases: judges one whose evidence and rule packs are still those of its decision, and against which
-    /// nothing stands. It needs only the summary of the decision, and asks no service.
+    /// nothing stands. It needs no documents, and asks no service.
     pub(crate) fn judge_if_unchanged(
         &self,
         tenant: &Tenant,
@@ -363,13 +367,8 @@ impl Judge {
             ..EvidenceSet::default()
         });
 
-        // Maintenance records are looked up only for a submission, so what the last one found still counts.
-        if let Some(records) = self
-            .read_latest_answer(tenant, case, StepKind::Maintenance)
-            .await?
-        {
-            evidence.add_output(records, case);
-        }
+        let records = Box::pin(self.read_repair_records(tenant, case, &evidence.gathered)).await?;
+        evidence.add_output(StepOutput::Maintenance(Box::new(records)), case);
         evidence.add_output(StepOutput::Reconciliation(reconciliation), case);
 
         let mut evaluation = self.evaluate_rules(context, case, &evidence.facts).await?;
@@ -409,6 +408,47 @@ impl Judge {
 
         evidence.corrections = changed_values.corrections;
         Ok((judgement, evidence))
+    }
+
+    /// What the last submission found in the repair records, with what anybody's lookup has found
+    /// since. It asks no source, and so orders nothing.
+    async fn read_repair_records(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        gathered: &GatheredEvidence,
+    ) -> Result<Option<MaintenanceEvidence>, Error> {
+        let submitted = match self
+            .read_latest_answer(tenant, case, StepKind::Maintenance)
+            .await?
+        {
+            Some(StepOutput::Maintenance(records)) => *records,
+            _ => None,
+        };
+        let stored = &gathered.stored_answers;
+        let is_covered = |id| {
+            submitted
+                .as_ref()
+                .is_some_and(|records| records.answers.contains(id))
+        };
+        if stored.iter().all(is_covered) {
+            return Ok(submitted);
+        }
+
+        let cars = self
+            .read_car_records(tenant, &[case], HistoryUse::Disclosure)
+            .await?;
+        let history = &self.read_history_or_fail(&cars, case, gathered).await?;
+        let car = CarToLookUp {
+            case,
+            gathered,
+            history,
+        };
+        let mut records = submitted.unwrap_or_default();
+        self.peers
+            .add_stored_answers(tenant, car, stored, &mut records)
+            .await?;
+        Ok(Some(records))
     }
 
     async fn evaluate_rules(

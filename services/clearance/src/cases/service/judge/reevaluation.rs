@@ -14,10 +14,13 @@ use crate::domain::cases::decision::ENGINE;
 use crate::error::Error;
 
 impl JudgedCase {
-    /// Takes the evidence for an updated decision, if packs, trip, application date, compliance status or vehicle data changed.
-    pub(crate) fn take_update(&mut self, case: &Case) -> Option<Box<EvidenceSet>> {
+    /// The evidence for an updated decision, if packs, trip, application date, compliance status,
+    /// repair records or vehicle data changed.
+    pub(crate) fn find_update(&self, case: &Case) -> Option<Box<EvidenceSet>> {
         self.evidence
-            .take_if(|evidence| is_outdated(case, evidence))
+            .as_ref()
+            .filter(|evidence| is_outdated(case, evidence))
+            .cloned()
     }
 }
 
@@ -86,6 +89,7 @@ fn is_outdated(case: &Case, evidence: &EvidenceSet) -> bool {
         decision.decided_by == ENGINE
             && (evidence.compliance.as_ref() != case.decision_records.compliance()
                 || evidence.rule_pack_references() != decision.packs
+                || evidence.has_answers_unknown_to(decision)
                 || !decision.is_for_application_date(case.application_date()))
     });
     needs_new_decision || case.has_unjudged_trip || evidence.vehicle_summary() != case.vehicle

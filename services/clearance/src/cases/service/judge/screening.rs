@@ -91,14 +91,8 @@ impl Judge {
         case: &Case,
         gathered: &GatheredEvidence,
     ) -> Result<CarHistory, Error> {
-        let mut unreachable = Vec::new();
-        let history = self
-            .complete_history(&records.cars, case, gathered, &mut unreachable)
-            .await?;
-        match unreachable.pop() {
-            Some(peer) => Err(PeerError::Unavailable { peer }.into()),
-            None => Ok(history),
-        }
+        self.read_history_or_fail(&records.cars, case, gathered)
+            .await
     }
 
     /// Gives a case whose evidence is complete its blockers, its corrections and its part of the car's history. On failure, the

@@ -175,7 +175,7 @@ impl DeclarationCall<'_> {
                 .record_comparison(&mut car.issued.car, &comparisons, witness, 0);
         }
 
-        let mut facts = self.service.gather_border_facts(
+        let (mut facts, background) = self.service.gather_border_facts(
             self.caller,
             &car,
             &comparisons,
@@ -213,6 +213,7 @@ impl DeclarationCall<'_> {
             comparisons,
             findings: car.findings,
             caveats,
+            background,
         };
         let (decision, _) = decide_at_border(&facts);
         Ok((line, LineDecision { decision, stage }))

@@ -9,6 +9,7 @@ use tongguan_vocabulary::Vin;
 
 use super::DeclarationRequest;
 use crate::certificates::error::CertificateError;
+use crate::certificates::service::sources::Background;
 use crate::certificates::store::IssuedCertificate;
 use crate::domain::cases::evidence::CarFinding;
 use crate::domain::certificates::caveats::Caveats;
@@ -38,6 +39,7 @@ pub(crate) struct DeclarationLine {
     pub(crate) comparisons: Vec<Comparison>,
     pub(crate) findings: Vec<CarFinding>,
     pub(crate) caveats: Caveats,
+    pub(crate) background: Option<Background>,
 }
 
 impl DeclarationStatus {

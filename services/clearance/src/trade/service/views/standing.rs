@@ -25,7 +25,7 @@ impl CarRecords {
         }
     }
 
-    /// Notes that the car could not be judged. The registry and the inspection service were asked before.
+    /// Notes that the car could not be judged. The other services were asked before.
     fn note_outage(&mut self, outage: PeerError) {
         if self.unreachable.is_empty() {
             default_on_outage::<()>(Err(outage), "destinations", &mut self.unreachable);

@@ -273,6 +273,10 @@ impl BuyerPage {
             },
         );
 
+        for demand in reader.demand_lines(&view.demands) {
+            add(&format!("{}: {}", demand.label, demand.level), demand.text);
+        }
+
         let verdict = self
             .inspection
             .as_ref()
@@ -288,7 +292,7 @@ impl BuyerPage {
             text!(language, "shipping-odometer-history"),
             self.describe_readings(),
         );
-        for line in reader.source_lines(view.sources.as_ref()) {
+        for line in reader.source_lines(view.sources.as_ref(), &view.demands) {
             add(line.label, line.text);
         }
 
@@ -313,11 +317,7 @@ impl BuyerPage {
                 number = reading.kilometres.as_str()
             );
             let mut remarks = vec![reading.day.as_str(), &reading.source];
-            remarks.extend(
-                reading
-                    .is_taken_back
-                    .then_some(text!(language, "shipping-reading-taken-back")),
-            );
+            remarks.extend(reading.status);
             remarks.extend(
                 reading
                     .is_disputed
