@@ -98,14 +98,19 @@ impl Maintenance {
         .filter_map(|(is_shown, kind)| is_shown.then_some(kind))
     }
 
+    fn has_found_records(&self) -> bool {
+        matches!(self.outcome.as_str(), "found" | "found_partial")
+    }
+
     /// Adds what another lookup of the car has found. One with fewer records takes nothing away.
     pub fn add_lookup(&mut self, mut other: Self) {
-        // A lookup that knows more takes the place of one that found nothing.
-        let knows_more = matches!(
-            (self.outcome.as_str(), other.outcome.as_str()),
-            ("unsupported", "no_record") | ("unsupported" | "no_record", "found" | "found_partial")
-        );
-        if knows_more && other.answered_on >= self.answered_on && other.freshness != EXPIRED {
+        // Invented records from a trial of the installation say nothing about a real car.
+        if other.simulated && !self.simulated {
+            return;
+        }
+
+        // "No record" replaces nothing, because a caller can ask a source that never saw the car.
+        if other.has_found_records() && !self.has_found_records() && other.freshness != EXPIRED {
             std::mem::swap(self, &mut other);
             other.findings.retain(|finding| finding.is_hard_evidence);
         }
@@ -172,8 +177,7 @@ pub fn maintenance_facts(maintenance: &Maintenance) -> FactMap {
     }
 
     // If a history was found, a missing sign of damage means `false`. Otherwise the fact stays unknown.
-    let has_history =
-        !is_expired && matches!(maintenance.outcome.as_str(), "found" | "found_partial");
+    let has_history = !is_expired && maintenance.has_found_records();
     for (fact, is_damaged) in [
         (Fact::StructuralDamage, maintenance.structural),
         (Fact::FloodOnRecord, maintenance.flood),
@@ -193,8 +197,8 @@ mod tests {
     #[test]
     fn further_lookup_adds_its_damage_and_takes_none_away() {
         let found = |records, flood| Maintenance {
-            records,
             flood,
+            records,
             ..Maintenance::unanswered("found")
         };
         let mut known = Maintenance::unanswered("unsupported");
@@ -205,6 +209,20 @@ mod tests {
         known.add_lookup(Maintenance::unanswered("no_record"));
 
         assert_eq!(known, found(6, true));
+    }
+
+    #[test]
+    fn neither_simulated_records_nor_another_sources_silence_count_as_a_lookup() {
+        let mut known = Maintenance::unanswered("unsupported");
+
+        known.add_lookup(Maintenance::unanswered("no_record"));
+        known.add_lookup(Maintenance {
+            simulated: true,
+            flood: true,
+            ..Maintenance::unanswered("found")
+        });
+
+        assert_eq!(known, Maintenance::unanswered("unsupported"));
     }
 
     #[test]

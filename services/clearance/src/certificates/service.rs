@@ -5,7 +5,7 @@ mod amend;
 mod arrival;
 pub(crate) mod border_facts;
 pub(crate) mod check;
-mod conditions;
+pub(crate) mod conditions;
 mod corrections;
 pub(crate) mod declaration;
 mod exit_corrections;

@@ -67,7 +67,12 @@ async fn later_flood_suspends_the_certificate_until_an_officer_decides(db: Datab
     env.decide_as_officer(&case_id, pb::decision::Outcome::Ready)
         .await
         .unwrap();
-    assert_eq!(verify().await, (pb::Verdict::Valid, flood));
+    assert_eq!(verify().await, (pb::Verdict::Valid, flood.clone()));
+
+    env.mock_peers
+        .maintenance
+        .fail_next(1_000, Code::Unavailable);
+    assert!(verify().await.1.contains(&flood[0]));
 }
 
 async fn harmless_lookup_before_the_certificate_enters_the_decision_and_the_statement(

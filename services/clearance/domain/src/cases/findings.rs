@@ -61,7 +61,7 @@ pub fn to_blockers(findings: &[CarFinding]) -> impl Iterator<Item = ExportBlocke
 }
 
 /// Everything that a reader must be told about the car of a case, one finding of each kind. `is_complete` is false if a
-/// service did not answer: the damage that the decision knew then stands in.
+/// service did not answer: the damage that the decision or the officers knew then stands in.
 pub fn disclose_findings(
     case: &Case,
     gathered: &GatheredEvidence,
@@ -113,6 +113,8 @@ pub fn disclose_findings(
             decided.and_then(|decision| decision.facts.get(DAMAGE_FACT)),
             FindingSource::Decision,
         ));
+        let accepted = case.list_accepted_recorded_damage();
+        findings.extend(accepted.map(|kind| CarFinding::new(kind, FindingSource::RepairRecords)));
         findings.push(CarFinding::not_checked());
     }
     summarise_findings(findings)
@@ -144,6 +146,18 @@ pub(super) fn find_submitted_damage(case: &Case) -> Vec<CarFinding> {
 }
 
 impl Case {
+    /// The damage in the repair records that officers accepted when they ended a suspension.
+    pub(super) fn list_accepted_recorded_damage(&self) -> impl Iterator<Item = FindingKind> {
+        let kinds = RECORDED_DAMAGE.map(|(_, kind)| kind);
+        kinds
+            .into_iter()
+            .chain([FindingKind::TotalLoss])
+            .filter(|&kind| {
+                let question = Ground::DamageOnRecord { kind }.to_string();
+                self.officer_answers.settled_questions().contains(&question)
+            })
+    }
+
     /// The damage in the repair records for which the certificate is suspended. Erasing the records
     /// does not end that.
     pub(super) fn list_suspending_damage(&self) -> impl Iterator<Item = FindingKind> {

@@ -193,7 +193,7 @@ impl<'a> DecidingOfficers<'a> {
         // The officers would permit damage that the decision does not show them.
         let judgement = context.judgement.as_ref();
         if judgement.is_some_and(|judgement| has_new_damage(judgement, case)) {
-            let why = "an inspection report states damage that the decision does not name";
+            let why = "an inspection report or a repair record states damage that the decision does not name";
             return Err(PermissionObstacle::EvidenceChanged {
                 why: why.to_owned(),
             }
@@ -532,13 +532,14 @@ fn has_open_damage(case: &Case) -> bool {
     decision.any(|decision| !decision.list_inspected_damage().is_empty())
 }
 
-/// True if an inspector has found damage since the decision, and no officer has accepted it.
+/// True if an inspector or a lookup has found damage since the decision, and no officer has accepted it.
 fn has_new_damage(judgement: &Judgement, case: &Case) -> bool {
     let mut objections = judgement.open_objections(case).into_iter();
     objections.any(|objection| {
-        objection
-            .rule()
-            .is_some_and(checks::asks_about_reported_damage)
+        objection.is_damage_on_record()
+            || objection
+                .rule()
+                .is_some_and(checks::asks_about_reported_damage)
     })
 }
 

@@ -118,7 +118,7 @@ impl Certificates {
 }
 
 /// The text of a rule without the facts in brackets at its end.
-pub(super) fn to_condition(rule: &RuleReason) -> Condition {
+pub(crate) fn to_condition(rule: &RuleReason) -> Condition {
     Condition {
         en: rule.english_without_facts().to_owned(),
         zh: rule.chinese_without_facts().to_owned(),

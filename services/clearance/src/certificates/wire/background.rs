@@ -5,9 +5,11 @@ use tongguan_api::clearance::v1::headline::Kind;
 use tongguan_border::Decision;
 use tongguan_border::demands::{add_particulars, encode_demands};
 use tongguan_border::wire::encode_decision;
+use tongguan_certificate::Condition;
 use tongguan_language::headline::{Headline, HeadlineKind};
 
 use crate::cases::wire::encode_sources;
+use crate::certificates::service::conditions::to_condition;
 use crate::certificates::service::sources::Background;
 
 /// The fields of a response that come from a [`Background`]; empty without one.
@@ -27,10 +29,8 @@ pub(crate) fn encode_background(background: Option<&Background>) -> EncodedBackg
         conditions: background
             .conditions
             .iter()
-            .map(|rule| pb::Condition {
-                en: rule.english_without_facts().to_owned(),
-                zh: rule.chinese_without_facts().to_owned(),
-            })
+            .map(to_condition)
+            .map(|Condition { en, zh }| pb::Condition { en, zh })
             .collect(),
     })
 }

@@ -141,6 +141,11 @@ impl Objection {
         matches!(&self.cause, Cause::Ground(ground) if *ground == Ground::removed_theft())
     }
 
+    /// True for damage that a later lookup has found in the repair records.
+    pub fn is_damage_on_record(&self) -> bool {
+        matches!(self.cause, Cause::Ground(Ground::DamageOnRecord { .. }))
+    }
+
     pub(super) fn is_change_of_evidence(&self) -> bool {
         matches!(&self.cause, Cause::Ground(ground) if ground.is_change_of_evidence())
     }

@@ -151,7 +151,7 @@ pub fn certificate_headline(
                 .split(' ')
                 .next()
                 .is_some_and(checks::is_inspected_damage)
-        });
+        }) || case.list_accepted_recorded_damage().next().is_some();
         let damage = WaiverKind::Damage.to_waiver(by_authority);
         if accepted_damage && !waivers.contains(&damage) {
             waivers.push(damage);

@@ -125,6 +125,7 @@ impl Judge {
         let decision = case.decision.as_ref();
         let mut records = MaintenanceEvidence {
             answers: decision.map_or_default(|decision| decision.particulars.answers.clone()),
+            simulated: decision.is_some_and(|decision| decision.simulated),
             ..MaintenanceEvidence::default()
         };
         let car = CarToLookUp {

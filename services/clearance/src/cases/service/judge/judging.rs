@@ -219,6 +219,8 @@ impl Judge {
         if let Some(vehicle) = &mut evidence.gathered.vehicle {
             vehicle.deregistered.take_if(|day| day.last() >= exit_day);
         }
+        evidence.gathered.maintenance =
+            Box::pin(self.read_repair_records(tenant, case, &evidence.gathered)).await?;
         let judgement = evidence.judge_without_rules(tenant, &exported, exit_day);
         Ok(judgement
             .approve(&exported)
