@@ -81,6 +81,19 @@ impl Views {
         }
     }
 
+    /// The PDF states the demands in Chinese and in the language of the destination.
+    #[track_caller]
+    fn assert_all_state_demand(&self, english: &str, chinese: &str) {
+        assert!(
+            self.pdf.contains(&squeeze(chinese)),
+            "{chinese}: {}",
+            self.pdf
+        );
+        for view in [&self.page, &self.border, &self.buyer, &self.terminal] {
+            assert!(view.contains(&squeeze(english)), "{english}: {view}");
+        }
+    }
+
     #[track_caller]
     fn assert_none_says(&self, words: &str) {
         for view in self.all() {
@@ -244,14 +257,17 @@ async fn every_reader_gets_the_four_demands_and_the_conditions() {
         assert!(view.contains(&squeeze(&opening)), "{opening}: {view}");
     }
     assert!(views.pdf.contains("СБКТС"), "{}", views.pdf);
-    for words in [
-        "It passed WM/T 8-2022 on 2026-02-10",
-        "it has measured values and photographs",
-        "5 visits to workshops",
-        "It meets the rules of Kazakhstan",
-        "from first registration to licence application, and 52,340 km",
+    for (english, chinese) in [
+        (
+            "It passed WM/T 8-2022 on 2026-02-10",
+            "2026-02-10按WM/T 8-2022检测合格",
+        ),
+        ("it has measured values and photographs", "有实测值和照片"),
+        ("5 visits to workshops", "进厂5次"),
+        ("It meets the rules of Kazakhstan", "符合哈萨克斯坦的规则"),
+        ("to licence application, and 52,340 km", "行驶52,340公里"),
     ] {
-        views.assert_all_say(words);
+        views.assert_all_state_demand(english, chinese);
     }
 
     let demands = &verification["demands"];
@@ -433,8 +449,8 @@ async fn unsigned_report_of_an_authoritys_body_is_not_ascribed_to_the_exporter()
     let views = Views::read(&platform, "export").await;
 
     views.assert_none_says("admitted by the exporter");
-    views.assert_all_say("an authority admitted the body");
-    views.assert_all_say("the report was sent without the body's signature");
+    views.assert_all_state_demand("an authority admitted the body", "由主管机关准入");
+    views.assert_all_state_demand("sent without the body's signature", "报告没有该机构的签名");
     platform.stop().await;
 }
 

@@ -328,6 +328,13 @@ fn allow_new_decision(case: &mut Value) {
     for field in ["decisionId", "inputsSha256", "decideTime"] {
         case["decision"][field].take();
     }
+    for evidence in case["decision"]["evidence"].as_array_mut().unwrap() {
+        // The stored repair records are read again, and get ids of their contents.
+        if evidence["kind"].to_string().contains("MAINTENANCE") {
+            evidence["id"].take();
+            evidence["sha256"].take();
+        }
+    }
     for pack in case["decision"]["packs"].as_array_mut().unwrap() {
         for field in ["version", "sha256", "decision"] {
             pack[field].take();

@@ -52,7 +52,7 @@ fn draw_pages(
     let mut page = PageWriter::new(font, details.lead_language());
 
     draw_first_page(&mut page, record, details);
-    page.start_page();
+    page.start_second_page();
     page.lead = Language::English;
     draw_head(&mut page, record, details);
     // No reader of the second page may miss a warning.

@@ -83,7 +83,7 @@ impl PeerClients {
             timeout: Duration::from_millis(config.peer_timeout_ms),
             maintenance_wait: Duration::from_millis(config.maintenance_wait_ms.into()),
             manufacturers,
-            condition_texts: rule_texts::ConditionTexts::new(rule_texts::MAX_CACHED_CONDITIONS),
+            condition_texts: rule_texts::ConditionTexts::default(),
         }
     }
 

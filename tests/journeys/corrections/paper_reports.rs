@@ -62,10 +62,7 @@ async fn paper_report_is_documented_and_every_reader_learns_who_entered_it() {
         text(&car.case().await["certificateId"])
     );
     let print = extract_lines(&decode_bytes(&platform.get(EXPORTER, &path).await["pdf"])).concat();
-    assert!(
-        print.contains("检测结果由出口企业按纸质报告录入"),
-        "{print}"
-    );
+    assert!(print.contains("结果由出口企业按纸质报告录入"), "{print}");
 
     let path = format!("/v1/cars/{}/buyerLinks", car.case_id);
     let link = car

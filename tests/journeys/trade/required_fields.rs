@@ -116,6 +116,13 @@ async fn find_wrong_fields(
     let token = if method.parent_service().name() == "Sandbox" {
         let grant = Grant::new("sandbox-one".parse().unwrap(), "tester").role(Role::Operator);
         office.server.suite.access.mint_token(&grant)
+    } else if method.name() == "ReadStoredHistories" {
+        let grant = Grant::new("acme".parse().unwrap(), "service:clearance");
+        office
+            .server
+            .suite
+            .access
+            .mint_token(&grant.scope("maintenance.peer"))
     } else {
         office.server.token_of(Role::Operator, EXPORTER)
     };

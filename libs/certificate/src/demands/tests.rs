@@ -1,3 +1,5 @@
+//! Tests of the levels and the sentences of the four demands.
+
 use tongguan_language::Language::English;
 
 use super::*;

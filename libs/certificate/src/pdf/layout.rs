@@ -68,11 +68,20 @@ impl<'f> PageWriter<'f> {
     }
 
     /// Starts a new page, unless the current one is empty.
-    pub(super) fn start_page(&mut self) {
+    fn start_page(&mut self) {
         if self.y < PAGE_HEIGHT - MARGIN {
             let content = std::mem::replace(&mut self.content, Content::new());
             self.finished_pages.push(content.finish().into_vec());
             self.y = PAGE_HEIGHT - MARGIN;
+        }
+    }
+
+    /// Starts the second page. If the first one has run over, its rest stays at the top.
+    pub(super) fn start_second_page(&mut self) {
+        if self.finished_pages.is_empty() {
+            self.start_page();
+        } else {
+            self.y -= 12.0;
         }
     }
 
@@ -322,7 +331,8 @@ impl<'f> PageWriter<'f> {
 
     /// Draws the four demands, each in the colour of its level. Draws nothing without rows.
     pub(super) fn draw_demands(&mut self, heading: &str, rows: &[DemandRow]) {
-        const LABEL_WIDTH: f32 = 112.0;
+        const SIZE: f32 = 8.0;
+        const LABEL_WIDTH: f32 = 132.0;
         const LABEL_LEFT: f32 = MARGIN + 2.0;
         const TEXT_LEFT: f32 = MARGIN + LABEL_WIDTH + 6.0;
         const TEXT_WIDTH: f32 = WIDTH - LABEL_WIDTH - 8.0;
@@ -332,10 +342,10 @@ impl<'f> PageWriter<'f> {
 
         self.draw_heading(heading);
         for row in rows {
-            let label_height = self.measure_text_height(&row.label, TEXT_SIZE, LABEL_WIDTH)
-                + self.measure_text_height(&row.level_label, TEXT_SIZE, LABEL_WIDTH);
-            let text_height = self.measure_text_height(&row.text, TEXT_SIZE, TEXT_WIDTH);
-            let height = text_height.max(label_height) + 3.0;
+            let label_height = self.measure_text_height(&row.label, SIZE, LABEL_WIDTH)
+                + self.measure_text_height(&row.level_label, SIZE, LABEL_WIDTH);
+            let text_height = self.measure_text_height(&row.text, SIZE, TEXT_WIDTH);
+            let height = text_height.max(label_height) + 2.0;
             self.start_page_unless_height_fits(height);
 
             let [red, green, blue] = match row.level {
@@ -351,12 +361,12 @@ impl<'f> PageWriter<'f> {
             self.set_black_colour();
 
             let top = self.y - 0.5;
-            let below = self.draw_text(&row.label, TEXT_SIZE, LABEL_LEFT, LABEL_WIDTH, top);
-            self.draw_bold_text(&row.level_label, TEXT_SIZE, LABEL_LEFT, LABEL_WIDTH, below);
+            let below = self.draw_text(&row.label, SIZE, LABEL_LEFT, LABEL_WIDTH, top);
+            self.draw_bold_text(&row.level_label, SIZE, LABEL_LEFT, LABEL_WIDTH, below);
             if row.is_notable {
-                self.draw_bold_text(&row.text, TEXT_SIZE, TEXT_LEFT, TEXT_WIDTH, top);
+                self.draw_bold_text(&row.text, SIZE, TEXT_LEFT, TEXT_WIDTH, top);
             } else {
-                self.draw_text(&row.text, TEXT_SIZE, TEXT_LEFT, TEXT_WIDTH, top);
+                self.draw_text(&row.text, SIZE, TEXT_LEFT, TEXT_WIDTH, top);
             }
             self.y -= height + 1.0;
         }

@@ -1,6 +1,7 @@
 //! Adds rule texts to the reasons of a decision by evaluating its facts again with the same packs.
 
 use std::collections::HashMap;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_rpc::{PeerError, wire};
@@ -11,14 +12,30 @@ use crate::domain::cases::decision::{Decision, RulePackReference};
 use crate::domain::cases::evidence::{FactMap, RuleReason};
 
 /// The packs in force have some hundred requirements.
-pub(super) const MAX_CACHED_CONDITIONS: u64 = 4_096;
+const MAX_CACHED_CONDITIONS: usize = 4_096;
 
 /// Requirements with their texts, but without the values of any car. A pack with a given digest
 /// never changes, so no entry gets outdated.
-pub(super) type ConditionTexts = moka::future::Cache<ConditionKey, RuleReason>;
+#[derive(Clone, Default)]
+pub(super) struct ConditionTexts(Arc<Mutex<HashMap<ConditionKey, RuleReason>>>);
 
-#[derive(Clone, PartialEq, Eq, Hash)]
-pub(super) struct ConditionKey {
+impl ConditionTexts {
+    fn get(&self, key: &ConditionKey) -> Option<RuleReason> {
+        let cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        cached.get(key).cloned()
+    }
+
+    fn insert(&self, key: ConditionKey, texts: RuleReason) {
+        let mut cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if cached.len() >= MAX_CACHED_CONDITIONS {
+            cached.clear();
+        }
+        cached.insert(key, texts);
+    }
+}
+
+#[derive(PartialEq, Eq, Hash)]
+struct ConditionKey {
     pack_digests: Vec<String>,
     rule: String,
     verdict: String,
@@ -46,7 +63,7 @@ impl PeerClients {
                 verdict: condition.verdict.as_str().to_owned(),
                 missing_documents: condition.missing_documents.clone(),
             };
-            match self.condition_texts.get(&key).await {
+            match self.condition_texts.get(&key) {
                 Some(cached) => condition.copy_texts(cached),
                 None => uncached.push((key, condition)),
             }
@@ -68,7 +85,7 @@ impl PeerClients {
                 ..RuleReason::default()
             };
             condition.copy_texts(for_every_car.clone());
-            self.condition_texts.insert(key, for_every_car).await;
+            self.condition_texts.insert(key, for_every_car);
         }
         Ok(())
     }

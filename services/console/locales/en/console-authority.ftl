@@ -12,6 +12,7 @@ authority-letter-without-file = Declared, without its file
 authority-no-letter = None
 authority-letter-not-required = Not required after day 180
 authority-inspection-body = Inspection body
+authority-body-not-admitted = No signature of a body that an authority admitted
 authority-remarks = To note
 authority-value-changed = { $fact }: was { $before }, changed to { $after }
 authority-other-value = Another value

@@ -12,6 +12,7 @@ authority-letter-without-file = Заявлено, файла нет
 authority-no-letter = Нет
 authority-letter-not-required = После 180 дней не требуется
 authority-inspection-body = Орган инспекции
+authority-body-not-admitted = Нет подписи органа, допущенного ведомством
 authority-remarks = Обратите внимание
 authority-value-changed = { $fact }: было { $before }, изменено на { $after }
 authority-other-value = Другое значение

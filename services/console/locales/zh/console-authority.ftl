@@ -12,6 +12,7 @@ authority-letter-without-file = 已申报，未附文件
 authority-no-letter = 无
 authority-letter-not-required = 超过 180 天，无需提供
 authority-inspection-body = 检测机构
+authority-body-not-admitted = 报告无主管部门所登记机构的电子签名
 authority-remarks = 需注意
 authority-value-changed = { $fact }曾为 { $before }，改为 { $after }
 authority-other-value = 其他项目

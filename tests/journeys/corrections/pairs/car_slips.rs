@@ -432,13 +432,14 @@ async fn dismiss_flood(twin: &mut Twin<'_>) {
 }
 
 impl Twin<'_> {
-    /// Officers end a suspension, and the authority amends the certificate.
+    /// Officers end a suspension, the authority amends the certificate, and the papers are revised.
     async fn amend(&mut self) {
         self.wait_until_change_is_noticed().await;
         self.go_to(Licensed).await;
         let path = self.certificate_path(":amend").await;
         self.post_as(AUTHORITY, &path, json!({ "reason": REASON }))
             .await;
+        self.issue_papers().await;
     }
 
     /// Settles or reopens the reading of [`Twin::record_high_reading`].

@@ -33,14 +33,14 @@ impl Twin<'_> {
                 .await;
             documents["schedule"] = batch["schedule"].take();
             let path = self.batch_path("/papers/licence-annex").await;
-            documents["annex"] = self.split_text(&self.platform.read_pdf(&path).await.join(" "));
+            documents["annex"] = self.split_text(&join_lines(&self.platform.read_pdf(&path).await));
         }
 
         if !self.contract_id.is_empty() {
             let path = format!("/console/contracts/{}/buyer.pdf", self.contract_id);
             let response = self.platform.sign_in(EXPORTER).await.get(&path).await;
             let lines = extract_lines(&response.bytes().await.unwrap());
-            documents["buyersPdf"] = self.split_text(&lines.join(" "));
+            documents["buyersPdf"] = self.split_text(&join_lines(&lines));
         }
         documents
     }
@@ -71,7 +71,7 @@ impl Twin<'_> {
 
         // A number below 100 counts facts or pages.
         let (values, wording): (Vec<&str>, Vec<&str>) = words.into_iter().partition(|word| {
-            word.ends_with("公司") || word.chars().filter(char::is_ascii_digit).count() > 2
+            word.ends_with("有限公司") || word.chars().filter(char::is_ascii_digit).count() > 2
         });
         json!({ "values": values, "wording": wording })
     }
@@ -85,7 +85,13 @@ fn is_id_or_time(word: &str) -> bool {
             .all(|letter| letter.is_ascii_hexdigit() || letter == '-');
     let is_day = tongguan_vocabulary::parse_day(word).is_some();
     let is_time = word.contains(':') && word.starts_with(|letter: char| letter.is_ascii_digit());
-    is_hex && !is_day || is_time || ["R-", "HT-"].iter().any(|prefix| word.starts_with(prefix))
+    let is_registry_version = word
+        .split_once('-')
+        .is_some_and(|(version, digest)| version.starts_with('v') && digest.len() == 16);
+    is_registry_version
+        || is_hex && !is_day
+        || is_time
+        || ["R-", "HT-"].iter().any(|prefix| word.starts_with(prefix))
 }
 
 /// The visible text of a printed page.
@@ -95,4 +101,17 @@ fn strip_markup(html: &str) -> String {
         .split('<')
         .filter_map(|part| Some(part.split_once('>')?.1));
     texts.collect::<Vec<_>>().join(" ")
+}
+
+/// Joins the lines of a PDF. A Chinese name can break anywhere, and has no space there.
+fn join_lines(lines: &[String]) -> String {
+    let is_chinese = |letter: char| letter >= '一';
+    let mut joined = String::new();
+    for line in lines {
+        if !(joined.ends_with(is_chinese) && line.starts_with(is_chinese)) {
+            joined.push(' ');
+        }
+        joined.push_str(line);
+    }
+    joined
 }

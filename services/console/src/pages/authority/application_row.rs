@@ -1,5 +1,6 @@
 //! One car of an application in words. A row states facts, and gives no verdict.
 
+use tongguan_api::clearance::v1::demand::Particulars;
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{ApplicationCar, Case, CaseState, LicenceBatch, ScanList};
 use tongguan_api::common::v1::CarReading;
@@ -40,6 +41,14 @@ pub(super) struct Scan {
 }
 
 impl ApplicationRow {
+    pub(super) fn has_signature_of_admitted_body(&self) -> bool {
+        self.car.demands.iter().any(|demand| {
+            // A decision of version 0.7.0 counts a body as admitted only if it signed.
+            matches!(&demand.particulars, Some(Particulars::Inspection(report))
+                if report.body_admitted_by_authority && report.signed != Some(false))
+        })
+    }
+
     pub(super) fn new(
         mut car: ApplicationCar,
         batch: &LicenceBatch,
