@@ -8,7 +8,7 @@ use tonic::Code;
 
 use crate::peers::consistent_history;
 use crate::replay::assert_decision_replays;
-use crate::test_env::{TestEnv, VIN};
+use crate::test_env::{OFFICER, TestEnv, VIN};
 
 on_every_database! { tongguan_clearance::migrations();
     later_flood_suspends_the_certificate_until_an_officer_decides,
@@ -64,7 +64,18 @@ async fn later_flood_suspends_the_certificate_until_an_officer_decides(db: Datab
     env.store_lookup(2, false);
     assert_eq!(verify().await, (pb::Verdict::Revoked, flood.clone()));
 
-    env.decide_as_officer(&case_id, pb::decision::Outcome::Ready)
+    let permit = pb::DecideCaseRequest {
+        case_id: case_id.clone(),
+        request_id: "permit".into(),
+        outcome: pb::decision::Outcome::Ready.into(),
+        reason: "the buyer knows of the flood".into(),
+    };
+    let mut client = env.client.clone();
+    let by_exporters_officer = client.decide_case(env.request_as(OFFICER, permit.clone()));
+    let refusal = by_exporters_officer.await.unwrap_err();
+    assert_eq!(refusal.code(), Code::FailedPrecondition);
+    client
+        .decide_case(env.request_in_tenant("commerce", OFFICER, permit))
         .await
         .unwrap();
     assert_eq!(verify().await, (pb::Verdict::Valid, flood.clone()));

@@ -386,7 +386,8 @@ impl<'a> DecidingOfficers<'a> {
         Err(PermissionObstacle::NewDocumentRequired { matter })
     }
 
-    /// Where an authority works, only its officers accept damage that an inspector found. Elsewhere one officer is enough.
+    /// Where an authority works, only its officers accept damage that a third party found.
+    /// Elsewhere one officer is enough.
     fn check_may_accept_damage(&self) -> Result<(), PermissionObstacle> {
         let OfficerAction {
             authorities,
@@ -395,7 +396,7 @@ impl<'a> DecidingOfficers<'a> {
         } = self.action;
 
         if authorities.has_authority_for(tenant) && !self.are_all_from_authority() {
-            let matter = "an inspection report states flood, fire or structural damage".to_owned();
+            let matter = "a report or a repair record states flood, fire or structural damage".to_owned();
             return Err(PermissionObstacle::AuthorityRequired { matter });
         }
         Ok(())
