@@ -455,6 +455,28 @@ async fn unsigned_report_of_an_authoritys_body_is_not_ascribed_to_the_exporter()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn suspended_certificate_says_so_on_paper() {
+    let platform = prepare(real_car(), use_real_issuer).await;
+    license(&platform, AUTHORITY).await;
+    let path = platform.vehicle_path(":recordStatus");
+    platform
+        .post(AUTHORITY, &path, json!({ "letters": ["C"] }))
+        .await;
+
+    let path = platform
+        .certificate_path("?withHtml=true&withPdf=true")
+        .await;
+    let certificate = platform.get(EXPORTER, &path).await;
+
+    let pdf = extract_lines(&STANDARD.decode(text(&certificate["pdf"])).unwrap()).concat();
+    for print in [text(&certificate["html"]), &pdf] {
+        assert!(print.contains("SUSPENDED"), "{print}");
+        assert!(!print.contains("RECORDED BY AN AUTHORITY"), "{print}");
+    }
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn certificate_that_is_revoked_after_the_export_says_so_on_paper_and_to_the_buyer() {
     let platform = prepare(real_car(), use_real_issuer).await;
     license(&platform, AUTHORITY).await;

@@ -106,7 +106,7 @@ fn find_reason_of_headline(facts: &BorderFacts) -> Option<Reason> {
         HeadlineKind::NoAuthorityKnown => Some(Reason::NoAuthorityKnown),
         HeadlineKind::ExportersStatement => Some(Reason::ExportersStatement),
         HeadlineKind::PartlyRecorded => Some(Reason::PartlyRecorded),
-        HeadlineKind::Revoked => Some(Reason::Revoked),
+        HeadlineKind::Revoked | HeadlineKind::Suspended => Some(Reason::Revoked),
         HeadlineKind::NotSeen | HeadlineKind::RecordedByAuthority => None,
     }
 }

@@ -25,10 +25,11 @@ const LEVELS: [(Level, PbLevel); 4] = [
     (Level::NotMet, PbLevel::NotMet),
 ];
 
-/// The notes for what is lawful, but worth an officer's attention.
+/// The notes for what is lawful or was permitted, but is worth an officer's attention.
 pub fn list_notes(demands: &Demands) -> impl Iterator<Item = Reason> + use<> {
     let is_looked_up = demands.repair_records.outcome.is_looked_up();
     [
+        (demands.has_unmet(), Reason::DemandNotMet),
         (demands.usage.supervised_km.is_some(), Reason::NearlyNew),
         (!is_looked_up, Reason::RecordsNotLookedUp),
     ]
@@ -63,12 +64,17 @@ fn describe_note(
 ) -> Option<String> {
     let particulars = match reason {
         Reason::Conditions => {
-            let names = demands.destination.name_conditions(language)?;
+            let names = demands.name_conditions(language)?;
             return Some(text!(
                 language,
                 "border-named-conditions",
                 conditions = names
             ));
+        }
+        Reason::DemandNotMet => {
+            let lines = demands.lines_in(language).into_iter();
+            let unmet = lines.filter(|line| line.level == Level::NotMet);
+            unmet.map(|line| line.text).collect::<Vec<_>>().join(" ")
         }
         Reason::NearlyNew => {
             let [.., usage] = demands.lines_in(language);
@@ -139,6 +145,7 @@ fn encode_particulars(demands: &Demands, kind: Kind) -> Option<Particulars> {
         repair_records,
         destination,
         usage,
+        ..
     } = demands;
 
     Some(match (kind, inspection) {

@@ -232,6 +232,7 @@ impl BorderFacts {
                     Reason::RecordsUnread,
                     Reason::DataLost,
                     Reason::DifferenceAccepted,
+                    Reason::DemandNotMet,
                     Reason::NearlyNew,
                     Reason::RecordsNotLookedUp,
                 ]

@@ -113,6 +113,7 @@ reasons! {
     Overridden "OVERRIDDEN" Note "border-reason-overridden";
     Waivers "WAIVERS" Note "border-reason-waivers";
     DifferenceAccepted "DIFFERENCE_ACCEPTED" Note "border-reason-difference-accepted";
+    DemandNotMet "DEMAND_NOT_MET" Note "border-reason-demand-not-met";
     NearlyNew "NEARLY_NEW" Note "border-reason-nearly-new";
     RecordsNotLookedUp "RECORDS_NOT_LOOKED_UP" Note "border-reason-records-not-looked-up";
     Conditions "CONDITIONS" Note "border-reason-conditions";

@@ -55,6 +55,41 @@ pub struct Demands {
     pub destination: Destination,
     /// Its age and mileage.
     pub usage: Usage,
+    /// The names of China's requirements that are still to be met. Like those of the destination,
+    /// they are not stored.
+    #[serde(skip)]
+    pub conditions_of_china: Vec<Words>,
+    /// The demands whose evidence has changed since the certificate was issued.
+    #[serde(skip)]
+    pub changed: Vec<Kind>,
+}
+
+impl Demands {
+    /// Replaces each line that is no longer true by that of `today`, and marks it as changed.
+    pub fn follow(&mut self, today: &Self) {
+        if self.inspection.is_outdated_by(&today.inspection) {
+            self.inspection.clone_from(&today.inspection);
+            self.changed.push(Kind::Inspection);
+        }
+        if today.repair_records.shows_damage && !self.repair_records.shows_damage {
+            self.repair_records.clone_from(&today.repair_records);
+            self.changed.push(Kind::RepairRecords);
+        }
+        if self.usage.is_outdated_by(&today.usage) {
+            self.usage.clone_from(&today.usage);
+            self.changed.push(Kind::NoZeroKm);
+        }
+    }
+
+    /// True if one of the four is not met.
+    pub fn has_unmet(&self) -> bool {
+        [
+            self.inspection.level(),
+            self.destination.level(),
+            self.usage.level(),
+        ]
+        .contains(&Level::NotMet)
+    }
 }
 
 /// The inspection on which a decision rests.
@@ -181,8 +216,10 @@ pub struct Destination {
 pub struct Usage {
     /// Days from the first registration to the licence application.
     pub days: Option<u32>,
-    /// The mileage.
+    /// The mileage on the odometer.
     pub odometer_km: Option<u32>,
+    /// The least that the car has run according to other readings, if that is more.
+    pub proven_km: Option<u32>,
     /// Whether the maker's after-sales confirmation is attached; `None` if none is due.
     pub has_makers_letter: Option<bool>,
     /// The lowest mileage with which the car was submitted, if that is at most [`ZERO_KM`].
@@ -227,9 +264,29 @@ impl Inspection {
         }
     }
 
+    /// A report of an earlier release has no form, so only the result and its sender count.
+    fn is_outdated_by(&self, today: &Self) -> bool {
+        match (self, today) {
+            (Self::Report(certified), Self::Report(today)) => {
+                (certified.day, certified.has_passed, certified.sender.name())
+                    != (today.day, today.has_passed, today.sender.name())
+            }
+            _ => self != today,
+        }
+    }
+
     fn is_bare_statement(&self) -> bool {
         matches!(self, Self::Report(Report { form: Some(form), .. })
             if !form.has_measured_values && !form.has_photographs)
+    }
+}
+
+impl Sender {
+    fn name(&self) -> Option<&str> {
+        match self {
+            Self::Body { name, .. } => Some(name),
+            Self::Exporter | Self::Unknown => None,
+        }
     }
 }
 
@@ -255,6 +312,11 @@ impl Destination {
 }
 
 impl Usage {
+    fn is_outdated_by(&self, today: &Self) -> bool {
+        (self.days, self.odometer_km, self.proven_km)
+            != (today.days, today.odometer_km, today.proven_km)
+    }
+
     fn level(&self) -> Level {
         if self.has_makers_letter == Some(false) {
             Level::NotMet

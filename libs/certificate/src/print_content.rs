@@ -101,10 +101,10 @@ pub(crate) fn decision_fields(
     record: &Record,
     details: &PrintDetails<'_>,
 ) -> Vec<LabelledValue> {
+    let kind = details.headline_kind(record);
     let outcome = match record.decision.outcome {
-        _ if details.headline_kind(record) == HeadlineKind::Revoked => {
-            message!("headline-title-revoked")
-        }
+        _ if kind == HeadlineKind::Revoked => message!("headline-title-revoked"),
+        _ if kind == HeadlineKind::Suspended => message!("headline-title-suspended"),
         Outcome::Permitted => message!("certificate-outcome-permitted"),
         Outcome::Conditional => message!("certificate-outcome-conditional"),
         Outcome::PermittedByOverride => message!("certificate-outcome-permitted-by-override"),
@@ -191,10 +191,8 @@ pub(crate) fn summary_headline(
     details: &PrintDetails<'_>,
     language: Language,
 ) -> String {
-    // The summary tells the decision, which a revocation has ended.
-    if [English, Chinese].contains(&language)
-        && details.headline_kind(record) != HeadlineKind::Revoked
-    {
+    // The summary tells the decision, which a revocation or a suspension has ended.
+    if [English, Chinese].contains(&language) && !details.headline_kind(record).is_void() {
         return String::new();
     }
 
@@ -415,7 +413,9 @@ pub(crate) fn action_line(lead: Language, record: &Record, details: &PrintDetail
     bilingual(
         lead,
         match details.headline_kind(record) {
-            HeadlineKind::Revoked | HeadlineKind::Test => message!("certificate-action-void"),
+            kind if kind.is_void() || kind == HeadlineKind::Test => {
+                message!("certificate-action-void")
+            }
             _ => message!("certificate-action-check"),
         },
     )

@@ -19,6 +19,8 @@ pub enum HeadlineKind {
     RecordedByAuthority,
     /// Nobody any more. Only for readers who get no verdict: on paper, and on the pages of buyer and exporter.
     Revoked,
+    /// Nobody for now. Only on paper, which has no other place for the state.
+    Suspended,
 }
 
 impl HeadlineKind {
@@ -36,11 +38,17 @@ impl HeadlineKind {
         matches!(self, Self::NotSeen | Self::RecordedByAuthority)
     }
 
+    /// True if the decision of the certificate does not hold.
+    pub fn is_void(self) -> bool {
+        matches!(self, Self::Revoked | Self::Suspended)
+    }
+
     /// A few words in capitals.
     pub fn title(self, language: Language) -> &'static str {
         match self {
             Self::Test => text!(language, "headline-title-test"),
             Self::Revoked => text!(language, "headline-title-revoked"),
+            Self::Suspended => text!(language, "headline-title-suspended"),
             Self::NoAuthorityKnown => text!(language, "headline-title-no-authority-known"),
             Self::ExportersStatement => text!(language, "headline-title-exporters-statement"),
             Self::PartlyRecorded => text!(language, "headline-title-partly-recorded"),
@@ -54,6 +62,7 @@ impl HeadlineKind {
         match self {
             Self::Test => text!(language, "headline-meaning-test"),
             Self::Revoked => text!(language, "headline-meaning-revoked"),
+            Self::Suspended => text!(language, "headline-meaning-suspended"),
             Self::NoAuthorityKnown => text!(language, "headline-meaning-no-authority-known"),
             Self::ExportersStatement => text!(language, "headline-meaning-exporters-statement"),
             Self::PartlyRecorded => text!(language, "headline-meaning-partly-recorded"),
@@ -109,6 +118,15 @@ impl Headline {
     pub fn revoked_if(mut self, is_revoked: bool) -> Self {
         if is_revoked && self.kind != HeadlineKind::Test {
             self.kind = HeadlineKind::Revoked;
+        }
+        self
+    }
+
+    /// Like [`Headline::revoked_if`], for a suspension.
+    #[must_use]
+    pub fn suspended_if(mut self, is_suspended: bool) -> Self {
+        if is_suspended && self.kind != HeadlineKind::Test {
+            self.kind = HeadlineKind::Suspended;
         }
         self
     }

@@ -7,7 +7,7 @@ use tongguan_vocabulary::PartialDate;
 
 use super::{
     Demands, Destination, Inspection, Kind, Level, LookupOutcome, RepairRecords, Report, Sender,
-    Usage, ZERO_KM,
+    Usage, Words, ZERO_KM,
 };
 use crate::print_content::country_name;
 use crate::sources::name_main_facts;
@@ -52,18 +52,23 @@ impl Level {
 impl Demands {
     /// The four lines, in the order of [`Kind`].
     pub fn lines_in(&self, language: Language) -> [Line; 4] {
-        let line = |kind, level, clauses: Vec<String>, is_notable| Line {
-            kind,
-            level,
-            text: clauses.join(text!(language, "demand-clause-separator"))
-                + text!(language, "demand-full-stop"),
-            is_notable,
+        let line = |kind, level, mut clauses: Vec<String>, is_notable: bool| {
+            let is_changed = self.changed.contains(&kind);
+            clauses.extend(is_changed.then(|| text!(language, "demand-changed").to_owned()));
+            Line {
+                kind,
+                level,
+                text: clauses.join(text!(language, "demand-clause-separator"))
+                    + text!(language, "demand-full-stop"),
+                is_notable: is_notable || is_changed,
+            }
         };
         let Self {
             inspection,
             repair_records,
             destination,
             usage,
+            ..
         } = self;
 
         [
@@ -89,9 +94,15 @@ impl Demands {
                 Kind::NoZeroKm,
                 usage.level(),
                 usage.list_clauses(language),
-                usage.supervised_km.is_some(),
+                usage.supervised_km.is_some() || usage.proven_km.is_some(),
             ),
         ]
+    }
+
+    /// The names of all conditions in one text; `None` if there are none.
+    pub fn name_conditions(&self, language: Language) -> Option<String> {
+        let of_china = self.conditions_of_china.iter();
+        join_conditions(of_china.chain(&self.destination.conditions), language)
     }
 }
 
@@ -230,17 +241,6 @@ impl RepairRecords {
 }
 
 impl Destination {
-    /// The names of the conditions in one text; `None` if there are none.
-    pub fn name_conditions(&self, language: Language) -> Option<String> {
-        let full_stop = text!(language, "demand-full-stop");
-        let names: Vec<&str> = self
-            .conditions
-            .iter()
-            .map(|name| name.in_language(language).trim_end_matches(full_stop))
-            .collect();
-        (!names.is_empty()).then(|| names.join(" · "))
-    }
-
     fn list_clauses(&self, language: Language) -> Vec<String> {
         let market = country_name(self.market.as_str(), language);
         let version = self.rules_version.as_str();
@@ -267,7 +267,7 @@ impl Destination {
                 version = version
             ),
         };
-        let conditions = self.name_conditions(language).map(|names| {
+        let conditions = join_conditions(&self.conditions, language).map(|names| {
             text!(
                 language,
                 "demand-destination-conditions",
@@ -292,6 +292,9 @@ impl Usage {
             (None, Some(km)) => text!(language, "demand-use-without-days", km = km),
             (None, None) => text!(language, "demand-use-unknown").to_owned(),
         };
+        let proven = self
+            .proven_km
+            .map(|km| text!(language, "demand-use-proven", km = format_km(km)));
         let supervision = match self.supervised_km {
             Some(km) => Some(text!(
                 language,
@@ -313,11 +316,24 @@ impl Usage {
         });
 
         std::iter::once(figures)
+            .chain(proven)
             .chain(supervision)
             .chain(letter)
             .chain(describe_unattested(&self.unattested_facts, language))
             .collect()
     }
+}
+
+fn join_conditions<'a>(
+    conditions: impl IntoIterator<Item = &'a Words>,
+    language: Language,
+) -> Option<String> {
+    let full_stop = text!(language, "demand-full-stop");
+    let names: Vec<&str> = conditions
+        .into_iter()
+        .map(|name| name.in_language(language).trim_end_matches(full_stop))
+        .collect();
+    (!names.is_empty()).then(|| names.join(" · "))
 }
 
 fn describe_unattested(facts: &[String], language: Language) -> Option<String> {

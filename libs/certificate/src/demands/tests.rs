@@ -42,6 +42,11 @@ fn ordinary_car() -> Demands {
             odometer_km: Some(52_340),
             ..Usage::default()
         },
+        conditions_of_china: vec![Words {
+            en: "inspection report".to_owned(),
+            ..Words::default()
+        }],
+        changed: Vec::new(),
     }
 }
 
@@ -96,4 +101,22 @@ fn young_car_without_its_makers_letter_does_not_meet_the_fourth_demand() {
     let [.., usage] = car.lines_in(English);
 
     assert_eq!(usage.level, Level::NotMet);
+}
+
+#[test]
+fn only_the_lines_that_are_no_longer_true_follow_todays_evidence() {
+    let mut car = ordinary_car();
+    let mut today = ordinary_car();
+    today.repair_records.visits = Some(6);
+    today.usage.days = Some(61);
+    today.usage.has_makers_letter = Some(false);
+
+    car.follow(&today);
+
+    let lines = car.lines_in(English);
+    assert_eq!(lines[..3], ordinary_car().lines_in(English)[..3]);
+    let [.., usage] = lines;
+    assert_eq!((usage.level, usage.is_notable), (Level::NotMet, true));
+    assert!(usage.text.starts_with("61 days"), "{}", usage.text);
+    assert!(usage.text.ends_with("since the certificate was issued."));
 }

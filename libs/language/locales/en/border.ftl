@@ -57,6 +57,7 @@ border-reason-overridden = Officers permitted the export, which the rules alone 
 border-reason-waivers = People waived a step or a question.
 border-reason-difference-accepted = An officer has accepted a difference between car and certificate.
 border-reason-nearly-new = The car has hardly been driven. That is lawful, and supervisors watch such cars.
+border-reason-demand-not-met = The car does not meet one of the four demands.
 border-reason-records-not-looked-up = Nobody looked up the repair records of the car. That is lawful.
 border-reason-conditions = Some requirements are still to be met.
 border-named-conditions = Still to be met: { $conditions }.

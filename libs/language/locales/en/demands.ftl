@@ -13,6 +13,7 @@ demand-clause-separator = {"; "}
 demand-full-stop = .
 demand-unknown-value = ?
 demand-unattested = not attested: { $facts }
+demand-changed = this has changed since the certificate was issued
 
 demand-inspection-missing = The car has no inspection report
 demand-inspection-not-known = The report on which this amended certificate rests is not recorded
@@ -66,3 +67,4 @@ demand-use-letter = the maker's letter for a car this young is attached
 demand-use-no-letter = the maker's letter for a car this young is missing
 demand-use-supervised = supervisors watch it as a possible “0-km” car, because it was submitted with { $km } km, within their limit of { $limit } km
 demand-use-not-supervised = above the { $limit } km up to which supervisors watch a car
+demand-use-proven = other readings show that it has run at least { $km } km

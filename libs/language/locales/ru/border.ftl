@@ -55,6 +55,7 @@ border-reason-overridden = Вывоз разрешили должностные 
 border-reason-waivers = Один из шагов или вопросов снят решением людей.
 border-reason-difference-accepted = Сотрудник принял расхождение между автомобилем и сертификатом.
 border-reason-nearly-new = Автомобиль почти не ездил. Это законно, и надзор следит за такими автомобилями.
+border-reason-demand-not-met = Автомобиль не выполняет одно из четырёх требований.
 border-reason-records-not-looked-up = Историю ремонта автомобиля никто не запрашивал. Это законно.
 border-reason-conditions = Некоторые требования ещё предстоит выполнить.
 border-named-conditions = Ещё предстоит выполнить: { $conditions }.

@@ -13,6 +13,7 @@ demand-clause-separator = {"; "}
 demand-full-stop = .
 demand-unknown-value = ?
 demand-unattested = не подтверждено: { $facts }
+demand-changed = это изменилось после выдачи сертификата
 
 demand-inspection-missing = Отчёта об осмотре нет
 demand-inspection-not-known = Не записано, на каком отчёте основан этот изменённый сертификат
@@ -61,3 +62,4 @@ demand-use-letter = письмо изготовителя для столь но
 demand-use-no-letter = нет письма изготовителя, нужного для столь нового автомобиля
 demand-use-supervised = надзор следит за ним как за возможным автомобилем с «нулевым пробегом»: он подан с пробегом { $km } км при пороге { $limit } км
 demand-use-not-supervised = выше порога надзора в { $limit } км
+demand-use-proven = по другим показаниям автомобиль прошёл не менее { $km } км

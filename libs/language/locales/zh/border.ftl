@@ -55,6 +55,7 @@ border-reason-overridden = 该出口由工作人员批准，仅凭规则不能�
 border-reason-waivers = 有环节或问题被人工豁免。
 border-reason-difference-accepted = 关员已接受实车与证书之间的差异。
 border-reason-nearly-new = 该车几乎没有行驶过。这并不违法，监管部门关注此类车辆。
+border-reason-demand-not-met = 该车不符合四项要求中的某一项。
 border-reason-records-not-looked-up = 没有人查询过该车的维修记录。这并不违法。
 border-reason-conditions = 尚有要求待满足。
 border-named-conditions = 尚待满足：{ $conditions }。

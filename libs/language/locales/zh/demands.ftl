@@ -13,6 +13,7 @@ demand-clause-separator = ；
 demand-full-stop = 。
 demand-unknown-value = ？
 demand-unattested = 无第三方证明：{ $facts }
+demand-changed = 此项在证书签发后已有变化
 
 demand-inspection-missing = 该车没有检测报告
 demand-inspection-not-known = 此变更后的证书所依据的报告没有记录
@@ -57,3 +58,4 @@ demand-use-letter = 已附生产企业的售后维修服务确认书
 demand-use-no-letter = 缺少生产企业的售后维修服务确认书
 demand-use-supervised = 提交时仅{ $km }公里，未超过{ $limit }公里的监管界限，作为疑似“零公里”车受到关注
 demand-use-not-supervised = 超过{ $limit }公里的监管界限
+demand-use-proven = 其他里程记录表明该车至少已行驶{ $km }公里

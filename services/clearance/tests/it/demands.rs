@@ -9,13 +9,15 @@ use tongguan_storage::Database;
 use tongguan_testkit::on_every_database;
 
 use crate::declarations::{KHORGOS, declare};
-use crate::peers::verdict_with_unmet_rule;
+use crate::peers::{consistent_history, verdict_with_unmet_rule};
 use crate::test_env::{OFFICER, TestEnv, VIN, date};
 
 on_every_database! { tongguan_clearance::migrations();
     declaration_tells_an_ordinary_car_from_one_without_a_lookup_and_a_nearly_new_one,
     report_without_values_and_photographs_is_named_as_a_bare_statement,
     amendment_changes_the_line_of_the_licence,
+    withdrawn_report_shows_in_the_statement_before_and_after_a_reinstatement,
+    odometer_below_the_records_is_stated_beside_their_distance,
 }
 
 impl TestEnv {
@@ -215,4 +217,41 @@ async fn amendment_changes_the_line_of_the_licence(db: Database) {
     };
     let batch = client.get_licence_batch(env.request_as(OFFICER, get)).await;
     assert_eq!(batch.unwrap().into_inner().schedule[0].manufacturer, MAKER);
+}
+
+async fn withdrawn_report_shows_in_the_statement_before_and_after_a_reinstatement(db: Database) {
+    let env = TestEnv::with_database(db).await;
+    let (case_id, certificate_id) = env.certified_case().await;
+    let qr_text = env.get_certificate(&certificate_id).await.qr_text;
+
+    env.mock_peers.lock_script().inspection = None;
+    assert_eq!(env.verify(&qr_text).await.demands[0].level(), Level::NotMet);
+    env.override_by_two_officers("commerce", &case_id, pb::decision::Outcome::Ready)
+        .await
+        .unwrap();
+
+    let verification = env.verify(&qr_text).await;
+    assert_eq!(verification.verdict(), pb::Verdict::Valid);
+    assert_eq!(
+        verification.demands[0].text,
+        "The car has no inspection report; this has changed since the certificate was issued."
+    );
+    let reasons = verification.decision.unwrap().reasons;
+    let note = reasons.iter().find(|note| note.code == "DEMAND_NOT_MET");
+    assert!(note.unwrap().text.contains("no inspection report"));
+    let certificate = env.get_certificate(&certificate_id).await;
+    assert_eq!(certificate.demands, verification.demands);
+}
+
+async fn odometer_below_the_records_is_stated_beside_their_distance(db: Database) {
+    let env = TestEnv::with_database(db).await;
+    let mut history = consistent_history(VIN);
+    history.odometer.as_mut().unwrap().minimum_true_km = Some(66_682);
+    env.mock_peers.lock_script().history = history;
+
+    let (_, certificate_id) = env.certified_case().await;
+
+    let usage = &env.get_certificate(&certificate_id).await.demands[3];
+    let figures = "and 61,000 km; other readings show that it has run at least 66,682 km";
+    assert!(usage.notable && usage.text.contains(figures), "{usage:?}");
 }

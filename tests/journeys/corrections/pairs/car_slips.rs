@@ -73,7 +73,11 @@ pub(super) fn list() -> Vec<Slip> {
             .starting(Start::NotInspected)
             .made_at(Draft, &[Licensed])
             .leaves_accepted_report(),
-        slip!("an inspection report", swap_mileage)
+        slip!("an inspection report", report_too_low_mileage)
+            .starting(Start::NotInspected)
+            .made_at(Draft, &[Licensed])
+            .leaves_accepted_report(),
+        slip!("an inspection report", report_too_high_mileage)
             .starting(Start::NotInspected)
             .made_at(Draft, &[Licensed])
             .in_short_form()
@@ -326,18 +330,24 @@ async fn replace_suspended_body(twin: &mut Twin<'_>) {
     twin.amend().await;
 }
 
-/// The body gave the car the mileage of another one, and supersedes its report.
-async fn swap_mileage(twin: &mut Twin<'_>) {
-    const WRONG_KM: u32 = 31_000;
+async fn report_too_low_mileage(twin: &mut Twin<'_>) {
+    swap_mileage(twin, 31_000).await;
+}
 
+async fn report_too_high_mileage(twin: &mut Twin<'_>) {
+    swap_mileage(twin, 78_000).await;
+}
+
+/// The body gave the car the mileage of another one, and supersedes its report.
+async fn swap_mileage(twin: &mut Twin<'_>, wrong_km: u32) {
     let right = twin.data.clone();
-    twin.set_mileage(WRONG_KM, 0);
+    twin.set_mileage(wrong_km, 0);
     twin.go_on().await;
 
     twin.data["inspection"] = right["inspection"].clone();
     twin.data["documents"] = right["documents"].clone();
     twin.play(Action::SupersedeReport).await;
-    let entry = twin.find_reading(WRONG_KM).await;
+    let entry = twin.find_reading(wrong_km).await;
     assert_eq!(
         refusal_of(&twin.change_entry(AUTHORITY, "settle", &entry).await),
         ""

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use time::{Date, Duration};
+use tongguan_certificate::demands::Demands;
 use tongguan_facts::Fact;
 use tongguan_vocabulary::{CN_EXPORT, PartialDate};
 
@@ -94,14 +95,19 @@ pub struct CurrentJudgement {
     pub conditions: Vec<RuleReason>,
     /// The documents that they ask for.
     pub documents: Vec<RequestedDocument>,
+    /// How a certified car meets the four demands by today's evidence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub demands: Option<Box<Demands>>,
 }
 
 impl CurrentJudgement {
-    /// The judgement by `result`; `None` if the decision of the case says the same.
+    /// The judgement by `result`; `None` if the decision of the case says the same, and
+    /// the evidence is still that of the certificate.
     pub(super) fn find_news(
         case: &Case,
         result: &DecisionResult,
         planned: Option<PlannedTrip>,
+        has_new_evidence: bool,
     ) -> Option<Self> {
         let decision = case.decision.as_ref()?;
         let judgement = Self {
@@ -112,8 +118,9 @@ impl CurrentJudgement {
                 .or(case.trip.departure),
             conditions: list_conditions(&result.reasons).cloned().collect(),
             documents: result.missing_documents.clone(),
+            demands: None,
         };
-        (!judgement.repeats(decision)).then_some(judgement)
+        (has_new_evidence || !judgement.repeats(decision)).then_some(judgement)
     }
 
     fn repeats(&self, decision: &Decision) -> bool {

@@ -252,7 +252,7 @@ impl Reason {
     }
 
     fn is_chinese_law(&self) -> bool {
-        self.rule_id().starts_with("CN-")
+        self.rule.is_of_china()
     }
 }
 

@@ -94,6 +94,11 @@ pub struct RuleReason {
 }
 
 impl RuleReason {
+    /// True for a rule of China's law.
+    pub fn is_of_china(&self) -> bool {
+        self.rule.starts_with("CN-")
+    }
+
     /// The English text, which then holds for every car.
     pub fn english_without_facts(&self) -> &str {
         FactBrackets::ENGLISH.remove_facts(&self.en)

@@ -127,12 +127,14 @@ pub fn judge_car(input: &JudgementInput<'_>) -> Judgement {
         judgement.vehicle.as_ref(),
     ));
 
+    let has_new_evidence = case.is_certified()
+        && (!judgement.objections.is_empty() || judgement.vehicle != case.vehicle);
     Judgement {
         evaluation: Some(rules.evaluation.clone()),
         corrections: rules.changed_values.corrections.clone(),
         avoids_ban_by_changes: rules.changed_values.avoid_ban,
         ship_by: result.ship_by,
-        news: CurrentJudgement::find_news(case, &result, rules.planned_trip),
+        news: CurrentJudgement::find_news(case, &result, rules.planned_trip, has_new_evidence),
         ..judgement
     }
 }

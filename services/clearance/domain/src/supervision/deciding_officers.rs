@@ -396,7 +396,8 @@ impl<'a> DecidingOfficers<'a> {
         } = self.action;
 
         if authorities.has_authority_for(tenant) && !self.are_all_from_authority() {
-            let matter = "a report or a repair record states flood, fire or structural damage".to_owned();
+            let matter =
+                "a report or a repair record states flood, fire or structural damage".to_owned();
             return Err(PermissionObstacle::AuthorityRequired { matter });
         }
         Ok(())

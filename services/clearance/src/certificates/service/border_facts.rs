@@ -153,8 +153,13 @@ impl Certificates {
     ) -> Result<(BorderFacts, Option<Background>), Error> {
         let issued = &car.issued;
         let signed = Certificate::from_cose(&issued.cose)?;
-        let mut background =
-            self.derive_background(&caller.tenant, &car.case, issued, signed.record())?;
+        let mut background = self.derive_background(
+            &caller.tenant,
+            &car.case,
+            issued,
+            signed.record(),
+            car.current.as_ref(),
+        )?;
         let accepts_test = accepts_test(is_test_requested, Some(caller), &caller.tenant);
 
         let mut remarks = car.list_remarks();

@@ -100,6 +100,7 @@ impl Certificates {
         background: Option<&Background>,
     ) -> Result<PrintDetails<'static>, Error> {
         let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
+        let is_suspended = matches!(issued.state, CertificateState::Suspended { .. });
         let limit = case.and_then(Case::certificate_limit);
         let rules = background.map_or(&[][..], |background| &background.conditions);
         let basis = background.map(|background| &background.basis);
@@ -115,8 +116,10 @@ impl Certificates {
         });
 
         Ok(PrintDetails {
-            headline: background
-                .map(|background| background.headline.clone().revoked_if(is_revoked)),
+            headline: background.map(|background| {
+                let headline = background.headline.clone();
+                headline.revoked_if(is_revoked).suspended_if(is_suspended)
+            }),
             sources: basis.map(|basis| basis.sources.clone()),
             demands: basis.map(|basis| basis.demands.clone()),
             conditions: rules.iter().map(to_condition).collect(),

@@ -92,7 +92,8 @@ impl Certificates {
         current: Option<&CurrentJudgement>,
     ) -> Result<Option<Background>, Error> {
         let signed = Certificate::from_cose(&issued.cose)?;
-        let mut background = self.derive_background(tenant, case, issued, signed.record())?;
+        let mut background =
+            self.derive_background(tenant, case, issued, signed.record(), current)?;
         if let Some(background) = &mut background {
             background.add_conditions(self.read_conditions(tenant, case, current).await);
         }
@@ -112,9 +113,11 @@ impl Certificates {
             case.can_be_submitted() || matches!(case.state, State::Ready | State::Licensed);
         let mut basis = match latest {
             _ if awaits_certificate => Basis::before_certificate(case),
-            Some(issued) => {
-                issued.read_basis(case, Certificate::from_cose(&issued.cose)?.record())?
-            }
+            Some(issued) => issued.read_basis(
+                case,
+                Certificate::from_cose(&issued.cose)?.record(),
+                current,
+            )?,
             None => None,
         };
 
@@ -131,6 +134,7 @@ impl Certificates {
         case: &Case,
         issued: &IssuedCertificate,
         record: &Record,
+        current: Option<&CurrentJudgement>,
     ) -> Result<Option<Background>, Error> {
         let in_authority = self.config.authorities.contains(tenant) && !tenant.is_sandbox();
         let is_real_issuer = !self.issuer.simulated;
@@ -148,7 +152,7 @@ impl Certificates {
                 conditions: Vec::new(),
             })
         };
-        Ok(issued.read_basis(case, record)?.and_then(complete))
+        Ok(issued.read_basis(case, record, current)?.and_then(complete))
     }
 
     /// Signs the sources with the issuer's current key.

@@ -36,7 +36,8 @@ impl Certificates {
         let mut stops = Vec::new();
         if !accepts_test(is_test_requested, Some(caller), tenant) {
             let signed = Certificate::from_cose(&issued.cose)?;
-            let background = self.derive_background(tenant, &case, &issued, signed.record())?;
+            let background =
+                self.derive_background(tenant, &case, &issued, signed.record(), None)?;
             stops = background.map_or_default(|background| background.list_test_refusals());
         }
         if let Some(number) = number.or(issued.state.declaration_number()) {

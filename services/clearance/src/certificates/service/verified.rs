@@ -310,10 +310,13 @@ impl Verifications {
         verified.caveats = car.list_caveats();
         verified.findings.clone_from(&car.findings);
         verified.remarks = car.list_remarks();
-        match self
-            .certificates
-            .derive_background(tenant, &car.case, &car.issued, record)
-        {
+        match self.certificates.derive_background(
+            tenant,
+            &car.case,
+            &car.issued,
+            record,
+            car.current.as_ref(),
+        ) {
             Ok(background) => verified.background = background,
             Err(error) => {
                 tracing::warn!(%error, "the basis of a certificate could not be read");

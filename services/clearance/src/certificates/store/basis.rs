@@ -6,6 +6,7 @@ use tongguan_storage::packed::{Dictionary, decode_packed_or_json, pack, to_json}
 
 use super::IssuedCertificate;
 use crate::domain::cases::Case;
+use crate::domain::cases::current_judgement::CurrentJudgement;
 use crate::domain::cases::sources::Basis;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,13 +21,26 @@ impl PackedBasis {
 
 impl IssuedCertificate {
     /// The stored basis, or else the one that follows from the case. `None` if the case has no
-    /// decision either.
-    pub(crate) fn read_basis(&self, case: &Case, record: &Record) -> Result<Option<Basis>> {
-        match &self.basis {
+    /// decision either. A demand that `current` knows to have changed is marked.
+    pub(crate) fn read_basis(
+        &self,
+        case: &Case,
+        record: &Record,
+        current: Option<&CurrentJudgement>,
+    ) -> Result<Option<Basis>> {
+        let mut basis = match &self.basis {
             Some(PackedBasis(packed)) => {
-                decode_packed_or_json("certificates.basis", Some(packed), None)
+                decode_packed_or_json("certificates.basis", Some(packed), None)?
             }
-            None => Ok(Basis::derive(case, record)),
+            None => Basis::derive(case, record),
+        };
+
+        let today = current
+            .filter(|current| current.round == case.round && case.certificate() == Some(self.id))
+            .and_then(|current| current.demands.as_deref());
+        if let Some((basis, today)) = basis.as_mut().zip(today) {
+            basis.demands.follow(today);
         }
+        Ok(basis)
     }
 }

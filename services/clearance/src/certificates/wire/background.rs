@@ -57,9 +57,10 @@ pub(crate) fn encode_headline(headline: Headline) -> pb::Headline {
         HeadlineKind::ExportersStatement => Kind::ExportersStatement,
         HeadlineKind::PartlyRecorded => Kind::PartlyRecorded,
         HeadlineKind::RecordedByAuthority => Kind::RecordedByAuthority,
-        HeadlineKind::NoAuthorityKnown | HeadlineKind::NotSeen | HeadlineKind::Revoked => {
-            Kind::Unspecified
-        }
+        HeadlineKind::NoAuthorityKnown
+        | HeadlineKind::NotSeen
+        | HeadlineKind::Revoked
+        | HeadlineKind::Suspended => Kind::Unspecified,
     };
     let waivers = headline.waivers.into_iter().map(|waiver| pb::Waiver {
         kind: waiver.kind,

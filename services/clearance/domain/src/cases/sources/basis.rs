@@ -10,7 +10,7 @@ use tongguan_vocabulary::PartialDate;
 
 use super::Level;
 use super::certificate::facts_changed_since_decision;
-use super::demands::{DemandsInput, read_odometer, state_demands};
+use super::demands::{DemandsInput, Mileage, find_odometer, state_demands};
 use crate::cases::evidence::RuleReason;
 use crate::cases::{Case, Decision};
 
@@ -39,7 +39,7 @@ impl Basis {
             evidence,
             sources: &sources,
             first_registered: find_first_registration(case),
-            odometer_km: read_odometer(evidence),
+            mileage: Mileage::read(case, evidence),
         });
         Self {
             sources,
@@ -58,6 +58,7 @@ impl Basis {
                 decision,
                 decision.sources(),
                 find_first_registration(case),
+                Mileage::read(case, decision),
             )
         })
     }
@@ -88,7 +89,13 @@ impl Basis {
         }
 
         let first_registered = Some(record.vehicle.first_registration);
-        let mut basis = Self::reconstruct(case, decision, sources, first_registered);
+        let mut mileage = Mileage::read(case, decision);
+        // The higher figure may be the very mistake that was amended.
+        if is_amended && mileage.proven_km.is_some() {
+            mileage = Mileage::default();
+            demote_to_declared(&mut sources, Fact::OdometerKm.name());
+        }
+        let mut basis = Self::reconstruct(case, decision, sources, first_registered, mileage);
         if is_report_unknown {
             basis.demands.inspection = Inspection::NotKnown;
         }
@@ -101,6 +108,7 @@ impl Basis {
         decision: &Decision,
         mut sources: Sources,
         first_registered: Option<PartialDate>,
+        mut mileage: Mileage,
     ) -> Self {
         let decided_registration = decision.facts.get(Fact::FirstRegistered.name());
         if let Some((decided, current)) = decided_registration.zip(first_registered)
@@ -109,13 +117,8 @@ impl Basis {
             demote_to_declared(&mut sources, Fact::FirstRegistered.name());
         }
 
-        let mut odometer_km = read_odometer(decision);
-        let current_km = case
-            .vehicle
-            .as_ref()
-            .and_then(|vehicle| vehicle.odometer_km);
-        let is_changed = |km: &mut u32| current_km.is_some_and(|current| current != *km);
-        if odometer_km.take_if(is_changed).is_some() {
+        let is_changed = |km: &mut u32| find_odometer(case).is_some_and(|current| current != *km);
+        if mileage.shown_km.take_if(is_changed).is_some() {
             demote_to_declared(&mut sources, Fact::OdometerKm.name());
         }
 
@@ -125,7 +128,7 @@ impl Basis {
             evidence: decision,
             sources: &sources,
             first_registered,
-            odometer_km,
+            mileage,
         });
         Self {
             sources,
@@ -136,14 +139,10 @@ impl Basis {
 
     /// Names the requirements that the car has still to meet under today's rules.
     pub fn name_conditions(&mut self, conditions: &[RuleReason]) {
-        let mut names: Vec<Words> = Vec::new();
-        for name in conditions.iter().map(RuleReason::to_name) {
-            // Several rules can ask for the same document.
-            if names.iter().all(|known| known.en != name.en) {
-                names.push(name);
-            }
-        }
-        self.demands.destination.conditions = names;
+        let (of_china, of_market): (Vec<_>, Vec<_>) =
+            conditions.iter().partition(|rule| rule.is_of_china());
+        self.demands.conditions_of_china = list_names(&of_china);
+        self.demands.destination.conditions = list_names(&of_market);
     }
 
     /// True if a party other than the exporter attested this very day.
@@ -151,6 +150,17 @@ impl Basis {
         day == self.first_registered
             && self.sources.level_of(Fact::FirstRegistered.name()) == Some(Level::Attested)
     }
+}
+
+fn list_names(conditions: &[&RuleReason]) -> Vec<Words> {
+    let mut names: Vec<Words> = Vec::new();
+    for name in conditions.iter().map(|rule| rule.to_name()) {
+        // Several rules can ask for the same document.
+        if names.iter().all(|known| known.en != name.en) {
+            names.push(name);
+        }
+    }
+    names
 }
 
 fn find_first_registration(case: &Case) -> Option<PartialDate> {

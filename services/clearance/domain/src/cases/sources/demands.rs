@@ -34,7 +34,7 @@ pub(super) struct DemandsInput<'a> {
     pub(super) evidence: &'a Decision,
     pub(super) sources: &'a Sources,
     pub(super) first_registered: Option<PartialDate>,
-    pub(super) odometer_km: Option<u32>,
+    pub(super) mileage: Mileage,
 }
 
 pub(super) fn state_demands(input: &DemandsInput<'_>) -> Demands {
@@ -43,12 +43,40 @@ pub(super) fn state_demands(input: &DemandsInput<'_>) -> Demands {
         repair_records: input.state_repair_records(),
         destination: input.state_destination(),
         usage: input.state_usage(),
+        conditions_of_china: Vec::new(),
+        changed: Vec::new(),
     }
 }
 
-pub(super) fn read_odometer(decision: &Decision) -> Option<u32> {
-    let km = decision.facts.get(Fact::OdometerKm.name())?.as_f64()?;
-    Some(km as u32)
+#[derive(Clone, Copy, Default)]
+pub(super) struct Mileage {
+    /// On the odometer.
+    pub(super) shown_km: Option<u32>,
+    /// According to other readings, if that is more.
+    pub(super) proven_km: Option<u32>,
+}
+
+impl Mileage {
+    /// The rules read the distance that other readings prove, if the odometer shows less.
+    pub(super) fn read(case: &Case, decision: &Decision) -> Self {
+        let read_km = |fact: Fact| Some(decision.facts.get(fact.name())?.as_f64()? as u32);
+        let judged_km = read_km(Fact::OdometerKm);
+
+        match find_odometer(case) {
+            Some(km) if judged_km > Some(km) && judged_km == read_km(Fact::MinimumTrueKm) => Self {
+                shown_km: Some(km),
+                proven_km: judged_km,
+            },
+            _ => Self {
+                shown_km: judged_km,
+                proven_km: None,
+            },
+        }
+    }
+}
+
+pub(super) fn find_odometer(case: &Case) -> Option<u32> {
+    case.vehicle.as_ref()?.odometer_km
 }
 
 impl DemandsInput<'_> {
@@ -169,7 +197,8 @@ impl DemandsInput<'_> {
 
         Usage {
             days,
-            odometer_km: self.odometer_km,
+            odometer_km: self.mileage.shown_km,
+            proven_km: self.mileage.proven_km,
             has_makers_letter: needs_letter
                 .then(|| self.has_document(DocumentKind::AfterSalesConfirmation)),
             supervised_km: self.case.supervised_km().filter(|km| *km <= ZERO_KM),

@@ -121,6 +121,7 @@ fn outage_neither_reinstates_nor_hides_a_missed_last_day() {
         departure: None,
         conditions: Vec::new(),
         documents: Vec::new(),
+        demands: None,
     };
     let during_outage = |case: &Case, certificate: &CertificateState, now| {
         find_standing(StandingInput {

@@ -4,7 +4,9 @@ use std::borrow::Cow;
 
 use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _};
 use time::Date;
+use tongguan_certificate::demands::Demands;
 use tongguan_rpc::PeerError;
+use tongguan_vocabulary::Odometer;
 use tongguan_vocabulary::{CN_EXPORT, Tenant};
 
 use super::Judge;
@@ -16,12 +18,14 @@ use crate::domain::cases::Case;
 use crate::domain::cases::car_history::STRANGERS_CLAIM;
 use crate::domain::cases::current_judgement::CurrentJudgement;
 use crate::domain::cases::decision::Decision;
+use crate::domain::cases::evidence::InspectionEvidence;
 use crate::domain::cases::evidence::{
     FactMap, GatheredEvidence, MaintenanceEvidence, RulesEvaluation,
 };
 use crate::domain::cases::journal::{StepKind, StepOutcome};
 use crate::domain::cases::judgement::{Judgement, JudgementInput, RulesResult, judge_car};
 use crate::domain::cases::reconcile::reconcile_sources;
+use crate::domain::cases::sources::Basis;
 use crate::error::Error;
 use crate::peers::CarToLookUp;
 
@@ -67,6 +71,7 @@ impl JudgedCase {
         judged_by: &CurrentEvidence,
         judgement: Judgement,
         evidence: Option<Box<EvidenceSet>>,
+        demands: Option<Box<Demands>>,
     ) -> Self {
         let stored = judged_by.records.stored_judgement.as_ref();
 
@@ -74,14 +79,17 @@ impl JudgedCase {
         let knows_rules = evidence.is_some() || judgement.find_ban().is_none();
         let is_followed = case.state.is_cleared_for_export() && !case.way_out.is_certificate_used();
         let current = if knows_rules && is_followed {
-            judgement.news()
+            judgement.news().map(|news| CurrentJudgement {
+                demands,
+                ..news.clone()
+            })
         } else {
-            stored
+            stored.cloned()
         };
 
         Self {
-            is_current_stored: current == stored,
-            current: current.cloned(),
+            is_current_stored: current.as_ref() == stored,
+            current,
             inspection_to_confirm: judged_by.inspection_to_confirm(case).unwrap_or_default(),
             judgement,
             evidence,
@@ -116,7 +124,7 @@ impl CurrentEvidence {
         }
         let judgement = self.judge_without_rules(tenant, case, day);
         judgement.approve(case).ok()?;
-        Some(JudgedCase::new(case, self, judgement, None))
+        Some(JudgedCase::new(case, self, judgement, None, None))
     }
 }
 
@@ -180,7 +188,7 @@ impl Judge {
                 };
                 let bans = evidence.judge_without_rules(tenant, &case, day).into_bans();
                 Ok(bans
-                    .map(|bans| JudgedCase::new(&case, &evidence, bans, None))
+                    .map(|bans| JudgedCase::new(&case, &evidence, bans, None, None))
                     .ok_or(outage))
             };
             judgements.push(judging.boxed());
@@ -271,7 +279,25 @@ impl Judge {
         let (judgement, evidence) = self
             .judge_current_evidence(context, case, current.clone())
             .await?;
-        Ok(JudgedCase::new(case, current, judgement, evidence))
+        let demands = evidence
+            .as_deref()
+            .filter(|_| case.is_certified() && judgement.news().is_some())
+            .and_then(|evidence| self.state_todays_demands(context.tenant, case, evidence));
+        Ok(JudgedCase::new(case, current, judgement, evidence, demands))
+    }
+
+    /// The four demands as an amendment of the certificate would state them.
+    fn state_todays_demands(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        evidence: &EvidenceSet,
+    ) -> Option<Box<Demands>> {
+        let mut amended = case.clone();
+        amended.vehicle = evidence.vehicle_summary();
+        let today = self.build_decision(tenant, &amended, evidence.clone())?;
+        let basis = Basis::new(&amended, case.decision.as_ref()?, &today);
+        Some(Box::new(basis.demands))
     }
 
     /// Returns the judgement, with its evidence if the rules were asked.
@@ -420,13 +446,23 @@ impl Judge {
         case: &Case,
         gathered: &GatheredEvidence,
     ) -> Result<Option<MaintenanceEvidence>, Error> {
-        let submitted = match self
+        let mut submitted = match self
             .read_latest_answer(tenant, case, StepKind::Maintenance)
             .await?
         {
             Some(StepOutput::Maintenance(records)) => *records,
             _ => None,
         };
+        if let Some(records) = &mut submitted
+            && self
+                .rests_on_corrected_reading(tenant, case, gathered, records)
+                .await?
+        {
+            // The stored answers are then compared with today's readings.
+            records.minimum_true_km = None;
+            records.answers.clear();
+        }
+
         let stored = &gathered.stored_answers;
         let is_covered = |id| {
             submitted
@@ -451,6 +487,28 @@ impl Judge {
             .add_stored_answers(tenant, car, stored, &mut records)
             .await?;
         Ok(Some(records))
+    }
+
+    /// True if the least distance in `records` is only the reading of the submission's report, and
+    /// today's report has a lower one.
+    async fn rests_on_corrected_reading(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        gathered: &GatheredEvidence,
+        records: &MaintenanceEvidence,
+    ) -> Result<bool, Error> {
+        let read_km = |report: Option<&InspectionEvidence>| report?.odometer.map(Odometer::to_km);
+        let today_km = read_km(gathered.inspection.as_ref());
+        if today_km.is_none_or(|km| Some(km) >= records.minimum_true_km) {
+            return Ok(false);
+        }
+
+        let submitted = self
+            .read_latest_answer(tenant, case, StepKind::Inspection)
+            .await?;
+        Ok(matches!(submitted, Some(StepOutput::Inspection(reports))
+            if read_km(reports.current.as_ref()) >= records.minimum_true_km))
     }
 
     async fn evaluate_rules(
