@@ -462,6 +462,7 @@ async fn suspended_certificate_says_so_on_paper() {
     platform
         .post(AUTHORITY, &path, json!({ "letters": ["C"] }))
         .await;
+    platform.wait_for_suspension("stolen").await;
 
     let path = platform
         .certificate_path("?withHtml=true&withPdf=true")

@@ -224,7 +224,8 @@ async fn withdrawn_report_shows_in_the_statement_before_and_after_a_reinstatemen
     let (case_id, certificate_id) = env.certified_case().await;
     let qr_text = env.get_certificate(&certificate_id).await.qr_text;
 
-    env.mock_peers.lock_script().inspection = None;
+    env.withdraw_inspection();
+    env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     assert_eq!(env.verify(&qr_text).await.demands[0].level(), Level::NotMet);
     env.override_by_two_officers("commerce", &case_id, pb::decision::Outcome::Ready)
         .await

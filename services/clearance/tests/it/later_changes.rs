@@ -59,7 +59,7 @@ impl TestEnv {
     }
 
     /// Withdraws the inspection and sends an event.
-    fn withdraw_inspection(&self) {
+    pub(crate) fn withdraw_inspection(&self) {
         let mut script = self.mock_peers.lock_script();
         script.inspection = None;
         script.inspection_events.push(VIN.into());

@@ -37,6 +37,7 @@ pub(super) fn list() -> Vec<Slip> {
             .leaves(
                 &[
                     "buyer.odometerHistory",
+                    "documents.buyersPdf",
                     "headline.waivers",
                     "decision.reasons[WAIVERS]",
                 ],
@@ -53,11 +54,7 @@ pub(super) fn list() -> Vec<Slip> {
             ),
         slip!("declared damage or a former use", declare_flood)
             .at_each_stage()
-            .leaves_at(
-                &[Ready],
-                &["sources.declared[vehicle.damage]"],
-                "the holder has now declared that there is no damage",
-            ),
+            .leaves_changed_fact(),
         slip!("the transfer to the exporter", undo_transfer).at_each_stage(),
         slip!("a mortgage or seizure", record_seizure).at_each_stage(),
         slip!("a bar", enter_bar)

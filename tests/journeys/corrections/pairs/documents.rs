@@ -63,13 +63,14 @@ impl Twin<'_> {
     fn split_text(&self, document: &str) -> Value {
         let document = self.replace_own_numbers(document);
         let is_separator = |letter: char| !letter.is_alphanumeric() && !"-,:".contains(letter);
-        let words: BTreeSet<&str> = document
+        let mut words: BTreeSet<&str> = document
             .split(is_separator)
             .map(|word| word.trim_matches([',', ':', '-']))
             .filter(|word| !word.is_empty() && !is_id_or_time(word))
             .collect();
 
         // A number below 100 counts facts or pages.
+        words.retain(|word| !word.parse().is_ok_and(|number: u8| number < 100));
         let (values, wording): (Vec<&str>, Vec<&str>) = words.into_iter().partition(|word| {
             word.ends_with("有限公司") || word.chars().filter(char::is_ascii_digit).count() > 2
         });
@@ -94,9 +95,10 @@ fn is_id_or_time(word: &str) -> bool {
         || ["R-", "HT-"].iter().any(|prefix| word.starts_with(prefix))
 }
 
-/// The visible text of a printed page.
+/// The visible text of a printed page, without its copy of the signed record.
 fn strip_markup(html: &str) -> String {
     let (_, body) = html.split_once("</style>").unwrap();
+    let (body, _) = body.split_once(r#"<section class="all">"#).unwrap();
     let texts = body
         .split('<')
         .filter_map(|part| Some(part.split_once('>')?.1));
