@@ -11,9 +11,14 @@ use tongguan_maintenance::{OrderPurpose, SourceConfig};
 use tongguan_testkit::provider::{MockAdapter, Reply, TOKEN};
 
 use crate::browser::Session;
+use crate::databases::Engine;
 use crate::dossiers::TempFolder;
 use crate::platform::list_findings;
 use crate::test_server::TestServer;
+
+on_both_databases! { crate::databases::on_platform;
+    certificate_names_its_provider_and_is_suspended_when_a_later_lookup_finds_a_flood,
+}
 
 const VIN: &str = "LSVTGD014N0000001";
 
@@ -35,6 +40,7 @@ async fn start_server(folder: &TempFolder, adapter: &MockAdapter) -> TestServer 
         ..SourceConfig::default()
     };
     let mut settings = Settings::in_folder(&folder.0);
+    Engine::of_platform().configure(&mut settings).await;
     settings.clearance.service.maintenance_wait_ms = 20_000;
     settings
         .maintenance
@@ -202,7 +208,6 @@ async fn mileages_of_a_report_reach_the_check_of_the_odometer() {
     folder.remove();
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn certificate_names_its_provider_and_is_suspended_when_a_later_lookup_finds_a_flood() {
     let folder = TempFolder::fresh();
     let adapter = MockAdapter::start(Reply::Result(OrderResult::None(NoRecords {}))).await;
