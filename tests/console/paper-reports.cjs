@@ -105,7 +105,7 @@ module.exports = async (user) => {
   assert.doesNotMatch(await page.innerText("main"), /补充单证所需信息/, "the grid has asked for all values of the cars");
   await shipping.enterLicences(user, cars.length);
   await shipping.openCertificate(user);
-  assert.match(await page.innerText("#sources"), /检测结果由出口企业按纸质报告录入/);
+  assert.match(await page.innerText("#demands"), /结果由出口企业按纸质报告录入/);
   await shipping.reportExits(user, cars.length);
   await shipping.reportDeregistrations(user, cars.length);
   await user.click(section(user, "车辆"));

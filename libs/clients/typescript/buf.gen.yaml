@@ -10,6 +10,9 @@ inputs:
       - tongguan.clearance.v1.ExportTrade.HandOverBuyerLinks
       - tongguan.clearance.v1.ExportTrade.ReplaceCompanyCode
       - tongguan.destinations.v1.DestinationRules.GetRuleVersions
+      - tongguan.maintenance.v1.MaintenanceLookup.BatchFindAnswers
+      - tongguan.maintenance.v1.MaintenanceLookup.ReadStoredHistories
+      - tongguan.maintenance.v1.MaintenanceLookup.WatchAnswers
       - tongguan.registry.v1.VehicleRegistry.RecordBars
       - tongguan.registry.v1.VehicleRegistry.RecordMandate
   - directory: proto # google.rpc error details
