@@ -17,7 +17,7 @@ on_every_database! { tongguan_clearance::migrations();
     question_settled_by_an_officer_records_the_officers_role,
     amended_value_is_no_longer_attested_or_compared,
     amended_certificate_has_the_mileage_and_the_body_of_todays_report,
-    certificate_that_an_earlier_release_amended_omits_what_it_cannot_establish,
+    certificate_that_an_earlier_release_amended_never_shows_the_replaced_report,
 }
 
 const BODY: &str = "某某机动车检测有限公司";
@@ -293,7 +293,7 @@ async fn amended_certificate_has_the_mileage_and_the_body_of_todays_report(db: D
     );
 }
 
-async fn certificate_that_an_earlier_release_amended_omits_what_it_cannot_establish(db: Database) {
+async fn certificate_that_an_earlier_release_amended_never_shows_the_replaced_report(db: Database) {
     const FORGET_BASIS: &str = "update certificates set basis = null where id = $1";
     let env = TestEnv::with_database(db.clone()).await;
     let (_, amended_id) = env.amend_after_another_report().await;
@@ -302,9 +302,9 @@ async fn certificate_that_an_earlier_release_amended_omits_what_it_cannot_establ
     execute!(&db, |pool| sqlx::query(FORGET_BASIS).bind(id).execute(pool)).unwrap();
 
     let amended = env.get_certificate(&amended_id).await;
-    assert!(!prints_mileage(&amended, 61) && !prints_mileage(&amended, 78));
+    assert!(!prints_mileage(&amended, 61) && prints_mileage(&amended, 78));
     assert!(!amended.html.contains(BODY));
-    assert_eq!(amended.demands[0].level(), pb::demand::Level::NotChecked);
+    assert!(amended.demands[0].notable && amended.demands[0].text.contains(OTHER_BODY));
     assert!(
         amended
             .sources
