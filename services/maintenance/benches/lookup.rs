@@ -41,6 +41,8 @@ macro_rules! bare {
     ($($name:ident($request:ty) -> $answer:ty;)*) => {
         #[tonic::async_trait]
         impl MaintenanceLookup for EchoServer {
+            type WatchAnswersStream = futures::stream::Empty<Result<pb::AnswerEvent, Status>>;
+
             async fn lookup_history(
                 &self,
                 _: Request<pb::LookupHistoryRequest>,
@@ -63,6 +65,9 @@ bare! {
     get_source_health(pb::GetSourceHealthRequest) -> pb::SourceHealth;
     analyse_odometer(pb::AnalyseOdometerRequest) -> pb::OdometerAnalysis;
     purge_history(pb::PurgeHistoryRequest) -> pb::PurgeHistoryResponse;
+    batch_find_answers(pb::BatchFindAnswersRequest) -> pb::BatchFindAnswersResponse;
+    read_stored_histories(pb::ReadStoredHistoriesRequest) -> pb::ReadStoredHistoriesResponse;
+    watch_answers(pb::WatchAnswersRequest) -> Self::WatchAnswersStream;
 }
 
 fn lookup_request(vin: &str, source: &str) -> pb::LookupHistoryRequest {
